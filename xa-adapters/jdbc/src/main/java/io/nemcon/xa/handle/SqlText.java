@@ -1,6 +1,5 @@
 package io.nemcon.xa.handle;
 
-import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * that ends the transaction unseen is noticed by the adapter after it ran.
  *
  * @param onlyReads whether it is certainly nothing but a read
- * @param mayEnd whether it may end the transaction although {@link #requireNoEnd} let it pass
+ * @param mayEnd whether it may end the transaction although {@link WorkGate} let it pass
  */
 public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
@@ -30,15 +29,14 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
     private static final Pattern MORE_THAN_READS =
             caseless("\\b(?:for|into|insert|update|delete|merge|nextval|setval|lock)\\b|notify|advisory|;");
 
-    private static final Pattern ENDS_TRANSACTION =
-            caseless("(?:commit|abort|end|rollback(?!\\s+(?:work\\s+|transaction\\s+)?to\\b)"
-                    + "|prepare\\s+(?:transaction|commit))\\b");
+    private static final Pattern ENDS_TRANSACTION = caseless(
+            "(?:commit|rollback(?!\\s+(?:work\\s+|transaction\\s+)?to\\b)" + "|prepare\\s+(?:transaction|commit))\\b");
 
-    /** Words that end a transaction. Text without any of them can't hide an end. */
+    /** Words that end a transaction in some database. Text without any of them can't hide an end. */
     private static final String[] ENDING_WORDS = {"commit", "abort", "end", "rollback", "prepare"};
 
     /** Their first letters. Most statements begin with another one, and need no pattern. */
-    private static final String ENDING_INITIALS = "caerpCAERP";
+    private static final String ENDING_INITIALS = "crpCRP";
 
     private static final Pattern BEGINNING = Pattern.compile("[A-Za-z_]+(?: +[A-Za-z_]+){0,2}");
 
@@ -69,7 +67,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
     /**
      * Whether an end of the transaction may be hidden in the text. A single statement that begins with a word hides
-     * none, since {@link #requireNoEnd} checks that word.
+     * none, since {@link WorkGate} checks that word.
      */
     private static boolean mayEnd(String sql) {
         int start = 0;
@@ -99,17 +97,6 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
         return sql.substring(start, end).toLowerCase(Locale.ROOT);
     }
 
-    /** Refuses a statement that would end the transaction. */
-    static void requireNoEnd(String sql, int from) throws SQLException {
-        String command = endOfTransaction(sql, from);
-        if (command != null) {
-            throw new SQLException(
-                    command + " is refused inside a transaction: end it with UserTransaction.commit() or"
-                            + " UserTransaction.rollback()",
-                    "2D000");
-        }
-    }
-
     /** Returns the command by which the statement that begins here would end the transaction, or null. */
     public static @Nullable String endOfTransaction(String sql, int from) {
         int start = SqlScript.startOf(sql, from);
@@ -118,11 +105,6 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
         }
         Matcher ending = ENDS_TRANSACTION.matcher(sql).region(start, sql.length());
         return ending.lookingAt() ? ending.group().toUpperCase(Locale.ROOT) : null;
-    }
-
-    /** Whether a statement that begins with this word ends the transaction by rolling back. */
-    static boolean undoes(String firstWord) {
-        return firstWord.equals("rollback") || firstWord.equals("abort");
     }
 
     /** The first words, for messages. Leaves out values, which may be secret. */

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -252,7 +253,7 @@ public final class WorkGate {
     /** Refuses SQL of which a statement would end the transaction, or can't run in one in this database. */
     void requireAllowed(String sql) throws SQLException {
         String firstWord = ORDINARY.get(sql);
-        if (!firstWord.isEmpty()) {
+        if (!firstWord.isEmpty() && listener.standardEndFor(firstWord) == null) {
             listener.requireAllowed(firstWord, sql);
             return;
         }
@@ -270,10 +271,14 @@ public final class WorkGate {
 
     private void requireOneAllowed(String sql, int at, String statement) throws SQLException {
         String word = SqlText.firstWord(sql, at);
-        try {
-            SqlText.requireNoEnd(sql, at);
-        } catch (SQLException refusal) {
-            if (SqlText.undoes(word)) {
+        String standard = listener.standardEndFor(word);
+        String command = standard == null ? SqlText.endOfTransaction(sql, at) : word.toUpperCase(Locale.ROOT);
+        if (command != null) {
+            SQLException refusal = new SQLException(
+                    command + " is refused inside a transaction: end it with UserTransaction.commit() or"
+                            + " UserTransaction.rollback()",
+                    "2D000");
+            if (word.equals("rollback") || "rollback".equals(standard)) {
                 setRollbackOnly("the application sent ROLLBACK as an SQL statement", refusal);
             }
             throw refusal;

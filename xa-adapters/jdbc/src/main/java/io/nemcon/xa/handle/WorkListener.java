@@ -50,4 +50,9 @@ public interface WorkListener {
 
     /** Called when the application gets an object of the driver, on which it can work unobserved. */
     default void unwrapped() {}
+
+    /** Returns "commit" or "rollback" if this database takes that first word for one of them; otherwise null. */
+    default @Nullable String standardEndFor(String firstWord) {
+        return null;
+    }
 }

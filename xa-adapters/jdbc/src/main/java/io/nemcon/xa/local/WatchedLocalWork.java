@@ -49,6 +49,11 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public @Nullable String standardEndFor(String firstWord) {
+        return watch.standardEndFor(firstWord);
+    }
+
+    @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
         String command = rules.endingCommand(firstWord, sql);
         if (!command.isEmpty()) {

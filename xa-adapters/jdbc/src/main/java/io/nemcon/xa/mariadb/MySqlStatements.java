@@ -22,7 +22,7 @@ final class MySqlStatements {
 
     private static final Pattern TEMPORARY =
             caseless("\\b(?:create|drop)\\b[^;]*\\btemporary\\b|\\bdrop\\s+prepare\\b");
-    private static final Pattern COMPOUND = caseless("\\bbegin\\s+not\\b");
+    private static final Pattern COMPOUND = caseless("begin\\s+(?!work\\b)[a-z]");
     private static final Pattern ANALYZE_TABLE = caseless("analyze\\s+(?:(?:local|no_write_to_binlog)\\s+)?tables?\\b");
 
     private static final Pattern AUTOCOMMIT_ON = caseless(
@@ -66,7 +66,7 @@ final class MySqlStatements {
         boolean commits =
                 switch (firstWord) {
                     case "create", "drop" -> !TEMPORARY.matcher(sql).find();
-                    case "begin" -> !COMPOUND.matcher(sql).find();
+                    case "begin" -> !beginsWith(COMPOUND, sql);
                     case "analyze" -> beginsWith(ANALYZE_TABLE, sql);
                     default -> COMMITTING.contains(firstWord);
                 };

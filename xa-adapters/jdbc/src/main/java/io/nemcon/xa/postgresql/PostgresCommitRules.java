@@ -6,9 +6,13 @@ import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.Map;
 
 /** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Uses no class of its driver. */
 final class PostgresCommitRules extends CommitRules {
+
+    /** PostgreSQL's own words for the statements that end a transaction. */
+    static final Map<String, String> SYNONYMS = Map.of("end", "commit", "abort", "rollback");
 
     PostgresCommitRules(Connection connection) throws SQLException {
         super(connection.getMetaData().dataDefinitionCausesTransactionCommit(), Savepoints.RELEASE);

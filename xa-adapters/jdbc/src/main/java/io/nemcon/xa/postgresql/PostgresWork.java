@@ -77,6 +77,11 @@ final class PostgresWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public @Nullable String standardEndFor(String firstWord) {
+        return PostgresCommitRules.SYNONYMS.get(firstWord);
+    }
+
+    @Override
     public boolean setSchemaOfTransaction(String schema) throws SQLException {
         session.setSchemaOfTransaction(schema);
         return true;
