@@ -245,14 +245,6 @@ public final class Decisions implements AutoCloseable {
 
     // ---- Before a transaction is prepared
 
-    /** Invalidates the cached check if the branch's own transaction finds that the decision table has changed. */
-    void probeDecisionTable(Connection inTransaction, Gtrid gtrid) {
-        SessionState cached = validSessionState(gtrid);
-        if (cached != null && !table.isUnchanged(inTransaction, cached.key(), cached.state())) {
-            invalidateCachedCheck();
-        }
-    }
-
     /** Returns the cached state if it belongs to this transaction's session and no check is due; otherwise null. */
     private @Nullable SessionState validSessionState(Gtrid gtrid) {
         SessionState cached = sessionState;

@@ -96,16 +96,6 @@ public final class LastResourceDecision {
         return readiness.refusalReason();
     }
 
-    /**
-     * Verifies inside the branch's own transaction that the decision table is unchanged. If it has changed, the next
-     * {@link #ensureReady} checks the database instead of using cached state.
-     */
-    public void probeDecisionTable(Connection inTransaction) {
-        if (sessionState == null) {
-            decisions.probeDecisionTable(inTransaction, gtrid);
-        }
-    }
-
     /** Sets the other branches, which are stored with the decision. */
     public void setPreparedBranches(List<DecidedBranch> others) {
         preparedBranches = others;

@@ -153,13 +153,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         return id.mayBeDecidedElsewhere() && decision.canBeLastResource();
     }
 
-    /** Looks at the table each time, because it lies where tools that empty a schema drop it. */
     @Override
     public Optional<String> lastResourceRefusal() {
-        if (gate.isIdle()) {
-            limitAnswers();
-            decision.probeDecisionTable(connection);
-        }
         return decision.ensureReady();
     }
 
