@@ -36,6 +36,13 @@ final class SessionGuard {
     /** Returns the error that shows the loss; null if there was none. Sends nothing. */
     @Nullable
     SQLException check() {
+        if (loss == null) {
+            try {
+                listener.requireSameSession();
+            } catch (SQLException replaced) {
+                lose(replaced);
+            }
+        }
         return loss;
     }
 

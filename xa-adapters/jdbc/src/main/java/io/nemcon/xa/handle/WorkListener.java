@@ -55,4 +55,7 @@ public interface WorkListener {
     default @Nullable String standardEndFor(String firstWord) {
         return null;
     }
+
+    /** Throws if the driver is no longer connected to the session in which the work began. Must send nothing. */
+    default void requireSameSession() throws SQLException {}
 }

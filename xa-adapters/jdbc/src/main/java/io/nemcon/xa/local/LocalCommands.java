@@ -118,6 +118,11 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     @Override
+    public void beforeOnePhaseCommit() throws SQLException {
+        gate.requireSession();
+    }
+
+    @Override
     public void commitOnePhase() throws SQLException {
         limitAnswers();
         commitSent = true;
@@ -170,6 +175,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             decision.onInsertRejected();
             throw e;
         }
+        gate.requireSession();
         decisionFailed = true;
         commitSent = true;
         DriverCalls.run(() -> {
@@ -269,7 +275,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
                 DriverConnections.unwrapFully(connection).setNetworkTimeout(HERE, (int)
                         Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
                 networkTimeoutBefore = before;
-            } catch (SQLException | RuntimeException | AbstractMethodError notKnown) {
+            } catch (SQLException unsupportedOrLost) {
+                gate.onDriverError(unsupportedOrLost);
+            } catch (RuntimeException | AbstractMethodError notKnown) {
                 // the driver has no such timeout
             }
         }

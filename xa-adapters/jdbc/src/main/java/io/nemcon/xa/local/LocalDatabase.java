@@ -163,8 +163,17 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
+        try {
+            return newBranch(id, context, borrowed);
+        } catch (SQLException e) {
+            borrowed.discard();
+            throw e;
+        }
+    }
+
+    private WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
-        Session session = identify(borrowed);
+        Session session = sessions == null ? null : sessions.of(own);
         WatchedLocalWork work = new WatchedLocalWork(own, rules);
         WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
         return new TwoPhaseBranch(
@@ -182,15 +191,6 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                                 decisions.newDecision(id.gtrid()),
                                 session))
                 .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
-    }
-
-    private @Nullable Session identify(BorrowedConnection borrowed) throws SQLException {
-        try {
-            return sessions == null ? null : sessions.of(borrowed.connection());
-        } catch (SQLException e) {
-            borrowed.discard();
-            throw e;
-        }
     }
 
     @Override

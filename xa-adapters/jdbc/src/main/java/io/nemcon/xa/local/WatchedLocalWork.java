@@ -82,6 +82,16 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public void requireSameSession() throws SQLException {
+        try {
+            watch.requireSameSession();
+        } catch (SQLException replaced) {
+            marker.failed(false);
+            throw replaced;
+        }
+    }
+
+    @Override
     public boolean losesSession(SQLException error) {
         return watch.losesSession(error);
     }

@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import com.mysql.cj.jdbc.JdbcConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what MySQL Connector/J knows about one of its connections, without a message to the server. */
 final class ConnectorJ {
@@ -33,5 +34,15 @@ final class ConnectorJ {
     /** Whether the driver refuses updates itself. The connection has to be one of Connector/J. */
     static boolean refusesUpdates(Connection own) throws SQLException {
         return ((JdbcConnection) own).isReadOnly(false);
+    }
+
+    /** Returns null for any other driver. */
+    static DriverSession.@Nullable Status statusOf(Connection pooled) throws SQLException {
+        if (!ACCESSIBLE || !pooled.isWrapperFor(JdbcConnection.class)) {
+            return null;
+        }
+        JdbcConnection own = pooled.unwrap(JdbcConnection.class);
+        return new DriverSession.Status(
+                own.getId(), own.getSession().getServerSession().inTransactionOnServer());
     }
 }

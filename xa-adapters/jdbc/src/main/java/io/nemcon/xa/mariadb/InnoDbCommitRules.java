@@ -21,8 +21,8 @@ final class InnoDbCommitRules extends CommitRules {
     }
 
     @Override
-    protected TransactionWatch watch(Connection connection) {
-        return new InnoDbTransactionWatch();
+    protected TransactionWatch watch(Connection connection) throws SQLException {
+        return new InnoDbTransactionWatch(connection);
     }
 
     @Override

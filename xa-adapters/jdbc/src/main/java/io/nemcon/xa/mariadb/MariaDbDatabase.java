@@ -107,6 +107,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
             MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
+            work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             MariaDbCommands commands = new MariaDbCommands(
                     id,

@@ -5,6 +5,7 @@ import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.mariadb.undo.NewTables;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -51,6 +52,9 @@ final class MariaDbWork implements WorkListener, ObservedWork {
     /** Null if there is none to send: it was sent, or the server refuses a commit by itself. */
     private volatile @Nullable IntentRecord intent;
 
+    /** Null if the driver cannot be asked. Set before another thread knows the branch. */
+    private @Nullable DriverSession session;
+
     private volatile boolean intentDue;
 
     private volatile boolean plain = true;
@@ -79,6 +83,18 @@ final class MariaDbWork implements WorkListener, ObservedWork {
         this.newTables = newTables;
         this.readsMayWrite = readsMayWrite;
         this.beforeDecidedRows = beforeDecidedRows;
+    }
+
+    /** Has further work and the commit refused once the driver has replaced this connection's session. */
+    void bindToSession(Connection connection) throws SQLException {
+        session = DriverSession.of(connection);
+    }
+
+    @Override
+    public void requireSameSession() throws SQLException {
+        if (session != null) {
+            session.requireSame();
+        }
     }
 
     /** Has it sent once, before the first statement that could commit. */

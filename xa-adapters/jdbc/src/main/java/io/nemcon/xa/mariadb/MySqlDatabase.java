@@ -90,6 +90,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
                     captured ? keeping : null,
                     multiQueries);
             commands.start();
+            work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
                     .on(direct ? owner.seenBy(lockWaits) : null, false);

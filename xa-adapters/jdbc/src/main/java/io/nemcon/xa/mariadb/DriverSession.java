@@ -1,0 +1,64 @@
+package io.nemcon.xa.mariadb;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.util.constants.ServerStatus;
+
+/**
+ * What the driver knows about the session behind a branch's connection. It is read anew through the wrappers each time,
+ * because they may replace the driver's connection. Sends nothing. Immutable.
+ */
+final class DriverSession {
+
+    /** The session's id, and the in-transaction flag of the server's latest successful reply. */
+    record Status(long id, boolean inTransaction) {}
+
+    private static final boolean HAS_MARIADB_DRIVER = hasMariaDbDriver();
+
+    private final Connection connection;
+    private final long id;
+
+    private DriverSession(Connection connection, long id) {
+        this.connection = connection;
+        this.id = id;
+    }
+
+    private static boolean hasMariaDbDriver() {
+        try {
+            return Connection.class.isAssignableFrom(org.mariadb.jdbc.Connection.class);
+        } catch (LinkageError inaccessible) {
+            return false;
+        }
+    }
+
+    /** Returns null if the driver is unknown, or a wrapper hides it. */
+    static @Nullable DriverSession of(Connection connection) throws SQLException {
+        Status status = statusOf(connection);
+        return status == null ? null : new DriverSession(connection, status.id());
+    }
+
+    private static @Nullable Status statusOf(Connection connection) throws SQLException {
+        try {
+            if (HAS_MARIADB_DRIVER && connection.isWrapperFor(org.mariadb.jdbc.Connection.class)) {
+                org.mariadb.jdbc.Connection own = connection.unwrap(org.mariadb.jdbc.Connection.class);
+                return new Status(
+                        own.getThreadId(), (own.getContext().getServerStatus() & ServerStatus.IN_TRANSACTION) != 0);
+            }
+            return ConnectorJ.statusOf(connection);
+        } catch (SQLFeatureNotSupportedException | RuntimeException closedOrHidden) {
+            return null;
+        }
+    }
+
+    /** Throws if the driver has closed the session or replaced it. */
+    Status requireSame() throws SQLException {
+        Status now = statusOf(connection);
+        if (now == null || now.id() != id) {
+            throw new SQLException(
+                    "the driver is no longer connected to session " + id + ", which did the work", "08003");
+        }
+        return now;
+    }
+}
