@@ -8,6 +8,14 @@ import java.sql.SQLException;
 /** What ends a local transaction in H2. */
 final class H2CommitRules extends CommitRules {
 
+    /** H2 rolls a transaction back only in a deadlock, which its SQLSTATE shows. */
+    private static final TransactionWatch WITHOUT_DRIVER = new TransactionWatch() {
+        @Override
+        public Effect effectOf(SQLException error) {
+            return Effect.KEPT;
+        }
+    };
+
     H2CommitRules() {
         super(true, Savepoints.ROLLBACK);
     }
@@ -15,6 +23,6 @@ final class H2CommitRules extends CommitRules {
     @Override
     protected TransactionWatch watch(Connection connection) throws SQLException {
         TransactionWatch tracker = H2WorkTracker.of(connection);
-        return tracker == null ? TransactionWatch.NONE : tracker;
+        return tracker == null ? WITHOUT_DRIVER : tracker;
     }
 }

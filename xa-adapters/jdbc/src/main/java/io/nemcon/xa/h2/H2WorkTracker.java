@@ -171,6 +171,12 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
         }
     }
 
+    /** Except in a deadlock, H2 undoes only the statement that failed. */
+    @Override
+    public Effect effectOf(SQLException error) {
+        return rollbackCause == null ? Effect.KEPT : Effect.ROLLED_BACK;
+    }
+
     @Override
     public void requireCommittable() throws SQLException {
         SQLException failure = failure();

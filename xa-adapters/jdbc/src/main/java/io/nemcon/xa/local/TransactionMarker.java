@@ -119,6 +119,15 @@ final class TransactionMarker {
         if (yielded && next != null) {
             throw undetectable(SqlText.of(next).firstWord());
         }
+        try {
+            mark(next);
+        } catch (SQLException e) {
+            failedCheck = "Nemcon could not set its savepoint (" + e.getMessage() + ")";
+            throw e;
+        }
+    }
+
+    private void mark(@Nullable String next) throws SQLException {
         if (!isSet && !yielded) {
             set();
         }
@@ -148,9 +157,14 @@ final class TransactionMarker {
         mayBeRolledBack = false;
     }
 
+    /** Whether {@link #release} will notice if the transaction ends now. */
+    boolean noticesEnd() {
+        return isSet && rules.savepoints() != Savepoints.ROLLBACK;
+    }
+
     /** Releases the savepoint if that proves that it exists. After a failure, {@link #failedCheck} says why. */
     void release() {
-        if (!isSet || failedCheck != null || rules.savepoints() == Savepoints.ROLLBACK) {
+        if (!noticesEnd() || failedCheck != null) {
             return;
         }
         try {

@@ -3,6 +3,7 @@ package io.nemcon.xa.local;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.local.TransactionWatch.Effect;
 import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -102,6 +103,20 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         work.failed(error, rolledBack);
         marker.failed(rolledBack);
         watch.failed(error);
+        if (trouble() == null && !losesSession(error) && !marker.noticesEnd()) {
+            checkEffectOf(error);
+        }
+    }
+
+    private void checkEffectOf(SQLException error) {
+        try {
+            Effect effect = DriverCalls.answer(() -> watch.effectOf(error));
+            if (effect == Effect.ROLLED_BACK) {
+                work.failed(error, true);
+            }
+        } catch (SQLException unchecked) {
+            work.failed(unchecked, true);
+        }
     }
 
     @Override

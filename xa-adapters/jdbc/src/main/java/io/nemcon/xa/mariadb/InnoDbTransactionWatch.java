@@ -1,8 +1,10 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a local transaction of MariaDB or MySQL by what the server has told the driver. Thread-safe. */
@@ -11,7 +13,11 @@ final class InnoDbTransactionWatch implements TransactionWatch {
     /** Null if the driver cannot be asked. */
     private final @Nullable DriverSession session;
 
+    private final Connection connection;
+    private volatile boolean wasOpen;
+
     InnoDbTransactionWatch(Connection connection) throws SQLException {
+        this.connection = connection;
         this.session = DriverSession.of(connection);
     }
 
@@ -30,5 +36,24 @@ final class InnoDbTransactionWatch implements TransactionWatch {
     @Override
     public boolean losesSession(SQLException error) {
         return MariaDbErrors.losesSession(error);
+    }
+
+    @Override
+    public void starting(SqlText text) throws SQLException {
+        if (!wasOpen && session != null) {
+            wasOpen = session.requireSame().inTransaction();
+        }
+    }
+
+    /** An error carries no status, so the driver's flag is stale until another statement has succeeded. */
+    @Override
+    public Effect effectOf(SQLException error) throws SQLException {
+        if (session == null) {
+            return Effect.UNKNOWN;
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT 1"); // Connector/J refuses DO on a read-only connection.
+        }
+        return wasOpen && !session.requireSame().inTransaction() ? Effect.ROLLED_BACK : Effect.KEPT;
     }
 }

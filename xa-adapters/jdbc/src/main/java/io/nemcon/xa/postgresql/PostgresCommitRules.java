@@ -20,7 +20,7 @@ final class PostgresCommitRules extends CommitRules {
 
     @Override
     protected TransactionWatch watch(Connection connection) {
-        return new PostgresTransactionWatch();
+        return new PostgresTransactionWatch(connection);
     }
 
     @Override

@@ -1,10 +1,20 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.local.TransactionWatch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a local transaction of a PostgreSQL that is reached with plain JDBC. Thread-safe. */
 final class PostgresTransactionWatch implements TransactionWatch {
+
+    private final Connection connection;
+    private volatile boolean mayBeAborted;
+
+    PostgresTransactionWatch(Connection connection) {
+        this.connection = connection;
+    }
 
     @Override
     public @Nullable String standardEndFor(String firstWord) {
@@ -14,5 +24,31 @@ final class PostgresTransactionWatch implements TransactionWatch {
     @Override
     public boolean needsSavepointForWrites() {
         return false;
+    }
+
+    @Override
+    public void failed(SQLException error) {
+        mayBeAborted = true;
+    }
+
+    @Override
+    public void unwrapped() {
+        mayBeAborted = true;
+    }
+
+    /** No error begins a new transaction, and the application may still roll back to a savepoint. */
+    @Override
+    public Effect effectOf(SQLException error) {
+        return Effect.KEPT;
+    }
+
+    /** An aborted transaction refuses any query, whereas its COMMIT rolls back without an error. */
+    @Override
+    public void requireCommittable() throws SQLException {
+        if (mayBeAborted) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("select 1");
+            }
+        }
     }
 }
