@@ -169,6 +169,7 @@ final class EnlistedConnection extends DelegatingConnection {
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
         run(true, () -> target.rollback(savepoint));
+        gate.rolledBackToSavepoint();
     }
 
     @Override

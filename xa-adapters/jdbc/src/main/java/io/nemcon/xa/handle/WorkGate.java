@@ -205,6 +205,10 @@ public final class WorkGate {
         listener.unwrapped();
     }
 
+    void rolledBackToSavepoint() {
+        listener.rolledBackToSavepoint();
+    }
+
     void setSchema(String schema) throws SQLException {
         if (!listener.setSchemaOfTransaction(schema)) {
             place.setSchema(schema);

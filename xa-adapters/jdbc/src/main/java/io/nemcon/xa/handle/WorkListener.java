@@ -58,4 +58,7 @@ public interface WorkListener {
 
     /** Throws if the driver is no longer connected to the session in which the work began. Must send nothing. */
     default void requireSameSession() throws SQLException {}
+
+    /** Called after {@link java.sql.Connection#rollback(java.sql.Savepoint)} has succeeded. */
+    default void rolledBackToSavepoint() {}
 }

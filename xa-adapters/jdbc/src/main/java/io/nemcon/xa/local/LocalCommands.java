@@ -160,7 +160,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public Optional<String> lastResourceRefusal() {
-        return decision.ensureReady();
+        return work.decisionRefusal().or(decision::ensureReady);
     }
 
     /** Sends the commit only after the row was accepted, so an error of the insert proves that nothing is committed. */

@@ -5,8 +5,10 @@ import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.local.TransactionWatch.Effect;
 import io.nemcon.xa.spi.DriverCalls;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,12 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     /** What the watch has said about an end of the transaction. */
     private volatile @Nullable String ended;
+
+    /** The first error that the work is not proven to have survived. */
+    private volatile @Nullable SQLException unproven;
+
+    /** Whether a savepoint was set after that error, so that a rollback to a savepoint proves nothing. */
+    private volatile boolean hasLaterSavepoint;
 
     WatchedLocalWork(Connection connection, CommitRules rules) throws SQLException {
         this.rules = rules;
@@ -62,6 +70,9 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
         watch.requireAllowed(firstWord, sql);
         marker.accept(firstWord, sql);
+        if (unproven != null && firstWord.equals("savepoint")) {
+            hasLaterSavepoint = true;
+        }
     }
 
     @Override
@@ -99,24 +110,43 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void failed(SQLException error) {
+        boolean hadWork = work.any() || error instanceof BatchUpdateException;
         boolean rolledBack = rules.rollsBack(error);
         work.failed(error, rolledBack);
         marker.failed(rolledBack);
         watch.failed(error);
         if (trouble() == null && !losesSession(error) && !marker.noticesEnd()) {
-            checkEffectOf(error);
+            checkEffectOf(error, hadWork);
         }
     }
 
-    private void checkEffectOf(SQLException error) {
+    private void checkEffectOf(SQLException error, boolean hadWork) {
         try {
             Effect effect = DriverCalls.answer(() -> watch.effectOf(error));
             if (effect == Effect.ROLLED_BACK) {
                 work.failed(error, true);
+            } else if (effect == Effect.UNKNOWN && hadWork && unproven == null) {
+                unproven = error;
             }
         } catch (SQLException unchecked) {
             work.failed(unchecked, true);
         }
+    }
+
+    @Override
+    public void rolledBackToSavepoint() {
+        if (!hasLaterSavepoint) {
+            unproven = null;
+        }
+    }
+
+    /** Returns why the commit of this work must not decide for other databases, if it must not. */
+    Optional<String> decisionRefusal() {
+        return Optional.ofNullable(unproven)
+                .map(
+                        error -> "a statement failed (" + error.getMessage()
+                                + "), and the database cannot prove that it has kept the earlier work; to go on after such an"
+                                + " error, call Connection.setSavepoint() before the statement and rollback(savepoint) after it");
     }
 
     @Override
