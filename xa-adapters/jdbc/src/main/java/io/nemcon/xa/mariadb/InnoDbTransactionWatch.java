@@ -2,9 +2,11 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.TransactionWatch;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a local transaction of MariaDB or MySQL by what the server has told the driver. Thread-safe. */
@@ -54,6 +56,20 @@ final class InnoDbTransactionWatch implements TransactionWatch {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SELECT 1"); // Connector/J refuses DO on a read-only connection.
         }
-        return wasOpen && !session.requireSame().inTransaction() ? Effect.ROLLED_BACK : Effect.KEPT;
+        boolean open = session.requireSame().inTransaction();
+        if (error instanceof BatchUpdateException batch) {
+            return effectOfBatch(batch, open);
+        }
+        return wasOpen && !open ? Effect.ROLLED_BACK : Effect.KEPT;
+    }
+
+    /** A driver goes on with a batch after an error, so the open transaction may be a new one. */
+    private Effect effectOfBatch(BatchUpdateException batch, boolean open) {
+        if (open) {
+            return Effect.UNKNOWN;
+        }
+        int[] counts = batch.getUpdateCounts();
+        boolean ranAny = counts == null || Arrays.stream(counts).anyMatch(count -> count != Statement.EXECUTE_FAILED);
+        return wasOpen || ranAny ? Effect.ROLLED_BACK : Effect.KEPT;
     }
 }
