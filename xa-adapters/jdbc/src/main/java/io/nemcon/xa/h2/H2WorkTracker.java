@@ -2,6 +2,7 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.local.LocalWork;
 import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,7 +10,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.h2.api.ErrorCode;
 import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,7 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
     public void failed(SQLException error) {
         anyStatementRan = true;
         mayHaveWritten = true;
-        if (error.getErrorCode() == ErrorCode.DEADLOCK_1) {
+        if (LocalWork.rollsBack(error)) {
             rollbackCause = error;
         }
     }

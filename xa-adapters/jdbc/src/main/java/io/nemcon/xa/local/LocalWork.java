@@ -78,8 +78,14 @@ public final class LocalWork implements WorkListener, ObservedWork {
         }
     }
 
-    static boolean rollsBack(SQLException error) {
-        return String.valueOf(error.getSQLState()).startsWith("40");
+    /** Whether the error, or a later one of the same batch, says that the transaction was rolled back. */
+    public static boolean rollsBack(SQLException error) {
+        for (SQLException next = error; next != null; next = next.getNextException()) {
+            if (String.valueOf(next.getSQLState()).startsWith("40")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
