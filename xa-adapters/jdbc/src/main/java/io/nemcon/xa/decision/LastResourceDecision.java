@@ -96,6 +96,10 @@ public final class LastResourceDecision {
         return readiness.refusalReason();
     }
 
+    public String tableName() {
+        return decisions.table().name();
+    }
+
     /** Sets the other branches, which are stored with the decision. */
     public void setPreparedBranches(List<DecidedBranch> others) {
         preparedBranches = others;

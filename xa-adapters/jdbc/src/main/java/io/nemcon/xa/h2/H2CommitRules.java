@@ -3,7 +3,9 @@ package io.nemcon.xa.h2;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /** What ends a local transaction in H2. */
 final class H2CommitRules extends CommitRules {
@@ -24,5 +26,14 @@ final class H2CommitRules extends CommitRules {
     protected TransactionWatch watch(Connection connection) throws SQLException {
         TransactionWatch tracker = H2WorkTracker.of(connection);
         return tracker == null ? WITHOUT_DRIVER : tracker;
+    }
+
+    @Override
+    protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT CONTAINS_UNCOMMITTED FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID()")) {
+            return row.next() && !row.getBoolean(1);
+        }
     }
 }

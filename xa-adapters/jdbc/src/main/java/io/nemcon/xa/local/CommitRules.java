@@ -2,8 +2,10 @@ package io.nemcon.xa.local;
 
 import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Locale;
 import java.util.Set;
 
@@ -27,6 +29,9 @@ public class CommitRules {
     protected static final long NOT_COUNTED = -1;
 
     private static final int VALIDATION_SECONDS = 5;
+
+    /** The SQLSTATE class with which a read-only transaction refuses a write. */
+    private static final String INVALID_TRANSACTION_STATE = "25";
 
     private static final Set<String> ORDINARY = Set.of("""
             select with values table insert update delete merge upsert replace show explain savepoint release
@@ -107,5 +112,29 @@ public class CommitRules {
     /** Commits, and throws unless the work is committed. The connection has no earlier warnings. */
     protected void commit(Connection connection) throws SQLException {
         connection.commit();
+    }
+
+    /**
+     * Whether the database proves that the transaction has written nothing. The text of its statements does not, since a
+     * view may call a function that writes. Many drivers take read-only mode for a mere hint, so a write is tried.
+     */
+    protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
+        if (!connection.isReadOnly()) {
+            return false;
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate("DELETE FROM " + decisionTable + " WHERE gtrid = ''");
+            return false;
+        } catch (SQLException refused) {
+            if (!String.valueOf(refused.getSQLState()).startsWith(INVALID_TRANSACTION_STATE)) {
+                throw refused;
+            }
+            return true;
+        }
+    }
+
+    /** Runs a write of Nemcon in a transaction that seemed to only read, and for which that was not proven. */
+    protected void writeAsReader(Connection connection, DriverCalls.Command write) throws SQLException {
+        write.run();
     }
 }

@@ -110,9 +110,11 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public boolean endIfReadOnly() throws SQLException {
-        if (work.mayHaveWritten()) {
+        if (work.mayHaveWritten()
+                || !DriverCalls.answer(() -> work.rules().provesNoWrites(connection, decision.tableName()))) {
             return false;
         }
+        gate.requireSession();
         commitOnePhase();
         return true;
     }
@@ -170,7 +172,11 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         decision.setPreparedBranches(prepared);
 
         try {
-            DriverCalls.run(this::insertDecision);
+            if (work.mayHaveWritten()) {
+                DriverCalls.run(this::insertDecision);
+            } else {
+                DriverCalls.run(() -> work.rules().writeAsReader(connection, this::insertDecision));
+            }
         } catch (SQLException e) {
             decision.onInsertRejected();
             throw e;
@@ -187,6 +193,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     private void insertDecision() throws SQLException {
+        gate.requireSession();
         try (PreparedStatement insert = connection.prepareStatement(decision.insertSql())) {
             decision.bindInsertParameters(insert);
             if (insert.executeUpdate() != 1) {

@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.spi.DriverCalls;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -50,6 +51,26 @@ final class InnoDbCommitRules extends CommitRules {
     protected long countRollbacks(Connection connection) throws SQLException {
         String count = show(connection, "SESSION STATUS LIKE 'Handler_rollback'");
         return count == null ? NOT_COUNTED : Long.parseLong(count);
+    }
+
+    @Override
+    protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
+        return ReadOnlyHint.isSessionReadOnly(connection);
+    }
+
+    /** Connector/J refuses updates in read-only mode even if it is told not to pass that mode on to the server. */
+    @Override
+    protected void writeAsReader(Connection connection, DriverCalls.Command write) throws SQLException {
+        if (!connection.isReadOnly()) {
+            write.run();
+            return;
+        }
+        connection.setReadOnly(false);
+        try {
+            write.run();
+        } finally {
+            connection.setReadOnly(true);
+        }
     }
 
     private static @Nullable String show(Connection connection, String what) throws SQLException {

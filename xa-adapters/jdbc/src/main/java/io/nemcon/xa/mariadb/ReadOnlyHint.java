@@ -27,12 +27,16 @@ final class ReadOnlyHint {
         }
         Boolean known = reachesServer;
         if (known == null) {
-            try (Statement statement = borrowed.connection().createStatement();
-                    ResultSet row = statement.executeQuery(IS_READ_ONLY)) {
-                known = row.next() && row.getString(2).equals("ON");
-            }
+            known = isSessionReadOnly(borrowed.connection());
             reachesServer = known;
         }
         return known;
+    }
+
+    static boolean isSessionReadOnly(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(IS_READ_ONLY)) {
+            return row.next() && row.getString(2).equals("ON");
+        }
     }
 }

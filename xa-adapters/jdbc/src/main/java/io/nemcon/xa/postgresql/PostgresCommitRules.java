@@ -4,8 +4,10 @@ import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.Map;
 
 /** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Uses no class of its driver. */
@@ -39,6 +41,14 @@ final class PostgresCommitRules extends CommitRules {
                         DriverRetry.NO_TRANSACTION,
                         warning);
             }
+        }
+    }
+
+    @Override
+    protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("show transaction_read_only")) {
+            return row.next() && "on".equals(row.getString(1));
         }
     }
 }
