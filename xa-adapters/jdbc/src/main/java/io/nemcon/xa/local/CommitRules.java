@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What ends a local transaction in one database, and how its savepoints work. This class relies on JDBC and standard SQL
@@ -36,6 +37,9 @@ public class CommitRules {
     private static final Set<String> ORDINARY = Set.of("""
             select with values table insert update delete merge upsert replace show explain savepoint release
             rollback""".split("\\s"));
+
+    /** The SQLSTATEs of violated constraints and of rollbacks, except "statement completion unknown". */
+    private static final Pattern REFUSALS = Pattern.compile("(?:23|40(?!003)).*");
 
     private final boolean definitionsCommit;
     private final Savepoints savepoints;
@@ -107,6 +111,11 @@ public class CommitRules {
     /** Returns how often the session has rolled back a statement or a transaction, or {@link #NOT_COUNTED}. */
     protected long countRollbacks(Connection connection) throws SQLException {
         return NOT_COUNTED;
+    }
+
+    /** Whether this error of a commit is the server's own answer that it has committed nothing. */
+    protected boolean refusesCommit(SQLException error) {
+        return REFUSALS.matcher(String.valueOf(error.getSQLState())).matches();
     }
 
     /** Commits, and throws unless the work is committed. The connection has no earlier warnings. */

@@ -25,7 +25,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,12 +37,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalCommands.class);
     private static final Executor HERE = Runnable::run;
-
-    /**
-     * SQLSTATEs that say that nothing was committed: integrity, serialization, and a transaction that had failed
-     * before.
-     */
-    private static final Pattern SAYS_ROLLED_BACK = Pattern.compile("(?:23|25|40(?!003)).*");
 
     private final BranchId id;
     private final AdapterSettings settings;
@@ -59,7 +52,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Whether the deciding COMMIT was sent, and answered by an error. */
     private boolean decisionFailed;
 
-    /** Whether the one-phase commit failed with an error that does not rule out a commit. */
+    /** Whether the commit failed with an error that does not rule out a commit. */
     private boolean commitUnclear;
 
     /** A commit that fails may remove the marker's savepoint too. */
@@ -127,19 +120,20 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void commitOnePhase() throws SQLException {
         limitAnswers();
-        commitSent = true;
-        try {
-            DriverCalls.run(this::commit);
-        } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            commitUnclear = !SAYS_ROLLED_BACK.matcher(state).matches();
-            throw e;
-        }
+        commit();
     }
 
     private void commit() throws SQLException {
-        connection.clearWarnings();
-        work.rules().commit(connection);
+        commitSent = true;
+        try {
+            DriverCalls.run(() -> {
+                connection.clearWarnings();
+                work.rules().commit(connection);
+            });
+        } catch (SQLException e) {
+            commitUnclear = work.losesSession(e) || !work.rules().refusesCommit(e);
+            throw e;
+        }
     }
 
     // ---- deciding
@@ -183,11 +177,8 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         }
         gate.requireSession();
         decisionFailed = true;
-        commitSent = true;
-        DriverCalls.run(() -> {
-            commit();
-            decision.requireReplicated(connection.getWarnings());
-        });
+        commit();
+        DriverCalls.run(() -> decision.requireReplicated(connection.getWarnings()));
         decisionFailed = false;
         return Witness.NONE;
     }
@@ -217,10 +208,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         }
         DriverCalls.run(() -> {
             connection.rollback();
-            if (commitUnclear) {
-                throw new SQLException(
-                        "the branch may have committed: the outcome of its earlier commit can't be" + " determined");
-            }
             if (decisionFailed && hasDecided()) {
                 throw new SQLException("the branch is committed, although its commit reported an error");
             }
@@ -310,13 +297,12 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     /**
-     * Whether the connection is still alive. Error codes differ between drivers, so {@link #rollback} finds out what
-     * the database did.
+     * Whether the session is still alive and no commit is in doubt. {@link #rollback} finds out what the database did.
      */
     @Override
     public boolean refused(SQLException error) {
         try {
-            return !String.valueOf(error.getSQLState()).startsWith("08") && !connection.isClosed();
+            return !commitUnclear && !work.losesSession(error) && !connection.isClosed();
         } catch (SQLException broken) {
             return false;
         }

@@ -48,6 +48,11 @@ final class InnoDbCommitRules extends CommitRules {
     }
 
     @Override
+    protected boolean refusesCommit(SQLException error) {
+        return super.refusesCommit(error) || MariaDbErrors.is(error, MariaDbErrors.READ_ONLY);
+    }
+
+    @Override
     protected long countRollbacks(Connection connection) throws SQLException {
         String count = show(connection, "SESSION STATUS LIKE 'Handler_rollback'");
         return count == null ? NOT_COUNTED : Long.parseLong(count);

@@ -9,12 +9,16 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Set;
 
 /** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Uses no class of its driver. */
 final class PostgresCommitRules extends CommitRules {
 
     /** PostgreSQL's own words for the statements that end a transaction. */
     static final Map<String, String> SYNONYMS = Map.of("end", "commit", "abort", "rollback");
+
+    /** The SQLSTATEs of a repeated COMMIT, an aborted transaction, and a deferred trigger's RAISE. */
+    private static final Set<String> REFUSALS = Set.of(DriverRetry.NO_TRANSACTION, "25P02", "P0001");
 
     PostgresCommitRules(Connection connection) throws SQLException {
         super(connection.getMetaData().dataDefinitionCausesTransactionCommit(), Savepoints.RELEASE);
@@ -28,6 +32,11 @@ final class PostgresCommitRules extends CommitRules {
     @Override
     protected boolean isSuspect(String sql) {
         return SqlText.of(sql).mayEnd();
+    }
+
+    @Override
+    protected boolean refusesCommit(SQLException error) {
+        return super.refusesCommit(error) || REFUSALS.contains(String.valueOf(error.getSQLState()));
     }
 
     /** Only a warning shows that the driver has repeated a failed COMMIT: see {@link DriverRetry}. */
