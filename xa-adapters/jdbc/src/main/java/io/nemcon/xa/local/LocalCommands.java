@@ -55,9 +55,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Whether the commit failed with an error that does not rule out a commit. */
     private boolean commitUnclear;
 
-    /** A commit that fails may remove the marker's savepoint too. */
-    private boolean commitSent;
-
     private boolean answersLimited;
     private int networkTimeoutBefore = -1;
 
@@ -124,7 +121,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     private void commit() throws SQLException {
-        commitSent = true;
+        work.marker().forget();
         try {
             DriverCalls.run(() -> {
                 connection.clearWarnings();
@@ -203,9 +200,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void rollback() throws SQLException {
         limitAnswers();
-        if (!commitSent) {
-            work.marker().rollBackTo();
-        }
+        work.marker().rollBackTo();
         DriverCalls.run(() -> {
             connection.rollback();
             if (decisionFailed && hasDecided()) {

@@ -49,6 +49,9 @@ final class TransactionMarker {
     /** Whether the database may have rolled back because of an error, which also removes the savepoint. */
     private volatile boolean mayBeRolledBack;
 
+    /** Whether such an error has come after the latest suspect statement began, and so explains a missing savepoint. */
+    private volatile boolean explained;
+
     /** The number of rollbacks before the first suspect statement since the savepoint was set. */
     private volatile long rollbacksBefore = CommitRules.NOT_COUNTED;
 
@@ -136,6 +139,7 @@ final class TransactionMarker {
                 rollbacksBefore = countRollbacks();
             }
             suspect = next;
+            explained = false;
         }
     }
 
@@ -143,6 +147,7 @@ final class TransactionMarker {
     void failed(boolean rollsBack) {
         if (failedCheck == null && (rollsBack || suspect == null)) {
             mayBeRolledBack = true;
+            explained = true;
         }
     }
 
@@ -155,6 +160,7 @@ final class TransactionMarker {
         isSet = true;
         suspect = null;
         mayBeRolledBack = false;
+        explained = false;
     }
 
     /** Whether {@link #release} will notice if the transaction ends now. */
@@ -213,7 +219,6 @@ final class TransactionMarker {
         if (!isSet) {
             return;
         }
-        isSet = false;
         try {
             Savepoint savepoint = ofDriver;
             if (savepoint == null) {
@@ -227,6 +232,12 @@ final class TransactionMarker {
             }
             missing = true;
         }
+        isSet = false;
+    }
+
+    /** Called before the commit, which may remove the savepoint even if it fails. */
+    void forget() {
+        isSet = false;
     }
 
     /** Returns why the transaction cannot go on; null if no check has failed. */
@@ -245,7 +256,11 @@ final class TransactionMarker {
         if (committedBy != null) {
             return committedBy + " committed what was done before it";
         }
-        return missing && !mayBeRolledBack
+        if (isSet && suspect != null && !explained) {
+            return describeSuspect() + " may have committed what was done before it, and the connection was lost"
+                    + " before that could be checked";
+        }
+        return missing && !explained
                 ? describeSuspect()
                         + " ended the transaction in the database, and what was done before may be committed"
                 : "";
