@@ -57,7 +57,7 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
     static MySqlDatabase check(AdapterSettings settings) throws SQLException {
         MariaDbFacts facts = MariaDbFacts.of(settings);
         facts.require(settings);
-        return new MySqlDatabase(settings, facts.mySqlMarkers(), facts.readsMayWrite());
+        return new MySqlDatabase(settings, facts.mySqlMarkers().using(new MySqlMarkerSql()), facts.readsMayWrite());
     }
 
     @Override
