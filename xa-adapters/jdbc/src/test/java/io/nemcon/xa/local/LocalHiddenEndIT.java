@@ -3,7 +3,9 @@ package io.nemcon.xa.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.branch.Branch;
@@ -49,6 +51,17 @@ public class LocalHiddenEndIT {
     /** A stored procedure for Derby. */
     public static void nothing() {}
 
+    private static Connection hidingDriver(Connection real) throws SQLException {
+        Connection wrapper = mock(Connection.class, delegatesTo(real));
+        doReturn(false).when(wrapper).isWrapperFor(any());
+        doThrow(new SQLException("not a wrapper")).when(wrapper).unwrap(any());
+        doReturn(wrapper).when(wrapper).unwrap(Connection.class);
+        DatabaseMetaData facts = mock(DatabaseMetaData.class, delegatesTo(real.getMetaData()));
+        doReturn(wrapper).when(facts).getConnection();
+        doReturn(facts).when(wrapper).getMetaData();
+        return wrapper;
+    }
+
     abstract static class Contract extends TestBank {
         String url;
         NemconDataSource orders;
@@ -67,10 +80,14 @@ public class LocalHiddenEndIT {
         /** Statements that leave the transaction open. The first one is a call. */
         abstract List<String> harmless();
 
+        Connection connect() throws SQLException {
+            return DriverManager.getConnection(url);
+        }
+
         @Override
         protected NemconDataSourceBuilder builder(String name) {
             return NemconDataSource.builder(transactions, registrar, name)
-                    .dataSource(DriverProxies.dataSource(() -> DriverManager.getConnection(url)))
+                    .dataSource(DriverProxies.dataSource(this::connect))
                     .mode(Mode.LOCAL)
                     .examine(false)
                     .maximumPoolSize(1);
@@ -363,7 +380,31 @@ public class LocalHiddenEndIT {
     }
 
     @Nested
-    class OnPostgres extends ReleasingContract {
+    class OnPostgresWithHiddenDriver extends ReleasingContract {
+        @Override
+        Connection connect() throws SQLException {
+            return hidingDriver(super.connect());
+        }
+
+        @Test
+        void aTransactionThatACaughtErrorHasAbortedDoesNotCommit() throws SQLException {
+            withdrawTen(orders);
+            assertThatThrownBy(() -> execute(orders, "select 1 / 0")).hasMessageContaining("division");
+
+            assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
+        }
+
+        @Test
+        void aFailedCommitThatTheDriverRepeatsIsARollback() throws SQLException {
+            directly(
+                    "create function fail() returns trigger language plpgsql as $$ begin raise sqlstate '26000'; end $$");
+            directly("create constraint trigger fail after update on account initially deferred for each row"
+                    + " execute function fail()");
+            withdrawTen(orders);
+
+            assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
+        }
+
         @Override
         String create() throws SQLException {
             TestPostgres.resetDatabase(DATABASE);
@@ -377,7 +418,7 @@ public class LocalHiddenEndIT {
 
         @Override
         List<String> refused() {
-            return List.of("select 1; commit");
+            return List.of("select 1; commit", "end", "abort;", "select 1; END");
         }
 
         @Override
@@ -478,11 +519,9 @@ public class LocalHiddenEndIT {
         }
 
         private Connection withoutSavepoints() throws SQLException {
-            Connection real = DriverManager.getConnection(url);
-            DatabaseMetaData facts = mock(DatabaseMetaData.class, delegatesTo(real.getMetaData()));
+            Connection connection = hidingDriver(connect());
+            DatabaseMetaData facts = connection.getMetaData();
             doReturn(false).when(facts).supportsSavepoints();
-            Connection connection = mock(Connection.class, delegatesTo(real));
-            doReturn(facts).when(connection).getMetaData();
             return connection;
         }
     }

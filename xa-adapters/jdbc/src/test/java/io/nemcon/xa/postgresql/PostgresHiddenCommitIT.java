@@ -140,4 +140,16 @@ class PostgresHiddenCommitIT extends PostgresTest {
             assertThat(branch.partCommitted()).isEmpty();
         }
     }
+
+    @Test
+    void endAndAbortAreRefusedLikeCommitAndRollback() throws SQLException {
+        NemconDataSource orders = open("orders");
+        Transaction transaction = withdrawTen(orders);
+
+        assertThatThrownBy(() -> execute(orders, "select 1; end")).hasMessageContaining("END is refused");
+        assertThat(transaction.rollbackOnly).isFalse();
+        assertThatThrownBy(() -> execute(orders, "abort;")).hasMessageContaining("ABORT is refused");
+        assertThat(transaction.rollbackOnly).isTrue();
+        transactions.rollback();
+    }
 }

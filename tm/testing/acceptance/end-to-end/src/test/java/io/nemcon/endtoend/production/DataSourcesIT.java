@@ -151,13 +151,15 @@ class DataSourcesIT extends Comparison {
 
     @Test
     @Tag("release")
-    void aDecisionTableThatIsDroppedInMariaDbBehindAnOwnPoolIsCreatedAgain() throws Exception {
+    void aDecisionTableThatIsDroppedInMariaDbBehindAnOwnPoolCostsOneTransactionAndIsCreatedAgain() throws Exception {
         runUnderAuto(run -> {
             Database orders = run.create("orders", DatabaseKind.MARIADB);
             Database stock = run.postgres("stock");
             Application app = run.application().openOwnPool(orders, "").open(stock);
             app.transfer(1, orders, stock);
+            app.begin().insert(2, orders, stock).commitUntilVoted();
             orders.execute("DROP TABLE nemcon_decision");
+            assertThat(app.finishCommit()).startsWith("ROLLED_BACK");
 
             commitOneAndDieInTheNext(app, orders, stock);
             run.survivor().openOwnPool(orders).open(stock);
