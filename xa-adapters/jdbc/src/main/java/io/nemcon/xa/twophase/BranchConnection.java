@@ -52,7 +52,10 @@ final class BranchConnection implements ConnectionLease {
 
     @Override
     public @Nullable SQLException sessionLoss() {
-        return gate.sessionLoss();
+        SQLException loss = gate.sessionLoss();
+        return loss == null && borrowed.isBroken()
+                ? new SQLException("the pool or the driver has closed the connection", "08003")
+                : loss;
     }
 
     @Override
