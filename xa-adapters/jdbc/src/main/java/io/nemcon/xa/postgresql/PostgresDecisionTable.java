@@ -134,8 +134,8 @@ public final class PostgresDecisionTable extends DecisionTable {
         String[] number = {""};
         inTransaction(connection, () -> {
             try (Statement statement = connection.createStatement()) {
-                try (ResultSet row =
-                        statement.executeQuery("select pg_catalog.txid_current()::text, " + SynchronousCommit.FORCED)) {
+                try (ResultSet row = statement.executeQuery("select " + (byAdapter ? PostgresSession.XID : "null")
+                        + "::text, " + SynchronousCommit.FORCED)) {
                     row.next();
                     number[0] = row.getString(1);
                 }
