@@ -32,8 +32,9 @@ import picocli.CommandLine.Option;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the database has every transaction; with --dry-run: would have",
-            "1:transactions were skipped, see the output; or a redo file is damaged, and nothing was done",
+            "0:the database has every selected transaction of the redo log; with --dry-run: would have",
+            "1:transactions were skipped or may still be missing, see the output; or a redo file is damaged, and"
+                    + " nothing was done",
             "2:wrong usage",
             "3:the database does not answer; nothing was done",
             "4:the connection was lost, and some transactions may have been replayed: repeat the command"
@@ -80,18 +81,18 @@ final class RedoApplyCommand implements Callable<Integer> {
             options.say(Plurals.count(lost.checkedCount(), "branch is", "branches are") + " in the redo log, "
                     + Plurals.count(lost.branches().size(), "of them is", "of them are") + " missing in the database");
             try {
-                database.replay(files, lost.branches(), choice.sinceMs(), dryRun, this::note);
+                database.replay(files, lost, choice.sinceMs(), dryRun, this::note);
             } catch (SQLException e) {
                 options.say("the replay failed after " + Plurals.count(back, "transaction")
                         + "; repeat the command. Cause: " + e.getMessage());
                 return CommandAnswer.UNKNOWN;
             }
-            if (!lost.complete() && lost.checkedCount() > 0) {
-                options.say("more transactions may be missing: either the restored database lacked even the first one"
-                        + " that was read, so it may also lack some that are older than the redo log or than --since,"
-                        + " or more are missing than one run can replay");
+            lost.doubts().forEach(options::say);
+            if (!lost.complete() && lost.doubts().isEmpty() && choice.gtrid() == null && lost.checkedCount() > 0) {
+                options.say("more transactions may be missing: the restored database lacked even the first one that"
+                        + " was read, so it may also lack some that are older than the redo log or than --since");
             }
-            boolean whole = refusedCount == 0 && choice.gtrid() == null && lost.complete();
+            boolean whole = refusedCount == 0 && lost.complete();
             SetBackIncident.Closing closing = dryRun
                     ? SetBackIncident.Closing.NONE
                     : incident.close(
@@ -100,8 +101,8 @@ final class RedoApplyCommand implements Callable<Integer> {
                             Plurals.count(back, "lost transaction was", "lost transactions were")
                                     + " replayed from the redo log");
             print(out, files, lost, closing);
+            return refusedCount == 0 && lost.doubts().isEmpty() ? CommandAnswer.DONE : CommandAnswer.FAILED;
         }
-        return refusedCount == 0 ? CommandAnswer.DONE : CommandAnswer.FAILED;
     }
 
     private void note(Redo.Result result) {
@@ -139,7 +140,7 @@ final class RedoApplyCommand implements Callable<Integer> {
                 Plurals.count(back, "transaction"),
                 Plurals.count(rows, "row"),
                 refusedCount,
-                lost.checkedCount() - lost.branches().size());
+                lost.checkedCount() - lost.branches().size() - lost.unverifiedCount());
         if (!closing.words().isEmpty()) {
             out.println(closing.words());
         }
@@ -154,6 +155,7 @@ final class RedoApplyCommand implements Callable<Integer> {
         json.writeNumberField("putBack", back);
         json.writeNumberField("rowsPutBack", rows);
         json.writeNumberField("leftOut", refusedCount);
+        json.writeNumberField("unverified", lost.unverifiedCount());
         json.writeArrayFieldStart("refused");
         for (Redo.Result result : refused) {
             json.writeStartObject();

@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -103,9 +102,7 @@ final class RedoListCommand implements Callable<Integer> {
                     ? part.rows().size()
                     : rows + part.rows().size();
             if (part.isLastPart()) {
-                ChangedBranch bare = new ChangedBranch(
-                        part.id(), part.prepareOrder(), part.application(), part.preparedAtMs(), List.of());
-                lines.add(new Line(bare, rows));
+                lines.add(new Line(part.withoutRows(), rows));
                 if (lines.size() > limit) {
                     lines.remove();
                     left++;

@@ -81,6 +81,12 @@ final class MariaDbRedo implements RedoDialect {
         return "nemcon_" + table;
     }
 
+    /** The server's default engine may have no transactions. */
+    @Override
+    public List<String> afterCreateTableSql(String tableName) {
+        return List.of("alter table " + tableName + " engine = InnoDB");
+    }
+
     @Override
     public String nowMsSql() {
         return "cast(unix_timestamp(sysdate(3)) * 1000 as signed)";

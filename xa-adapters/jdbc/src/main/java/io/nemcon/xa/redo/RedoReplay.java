@@ -211,6 +211,11 @@ final class RedoReplay {
     /** Commits the local transaction, unless this is a dry run, and passes its results to the listener. */
     private void commitAndReportResults() throws SQLException {
         if (!dryRun) {
+            new LostBranchTable(connection, dialect)
+                    .markReplayed(uncommittedResults.stream()
+                            .filter(Redo.Result::isReplayed)
+                            .map(result -> result.branch().id())
+                            .toList());
             connection.commit();
             transactionOpen = false;
         }

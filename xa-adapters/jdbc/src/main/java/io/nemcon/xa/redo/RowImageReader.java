@@ -3,6 +3,7 @@ package io.nemcon.xa.redo;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.redo.RedoDialect.ImageTable;
+import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.ChangedRow;
 import io.nemcon.xa.redo.file.RedoFolder;
 import java.sql.Connection;
@@ -173,6 +174,15 @@ final class RowImageReader implements RedoFolder.Source<SQLException> {
     /** Sets how long changes are kept in the database. */
     void setRetentionMs(long ms) throws SQLException {
         execute("update " + dialect.undoLogTableName("redo") + " set keep_ms = " + ms);
+    }
+
+    @Override
+    public boolean hasLost(ChangedBranch branch) throws SQLException {
+        String query = "select 1 from " + dialect.undoLogTableName("redo") + " where floor < " + branch.prepareOrder()
+                + " and not exists (select 1 from " + dialect.undoLogTableName("branch")
+                + " where gtrid = " + dialect.binaryLiteral(branch.id().gtrid().toBytes())
+                + " and bqual = " + dialect.binaryLiteral(branch.id().bqual()) + ")";
+        return !queryString(query).isEmpty();
     }
 
     @Override

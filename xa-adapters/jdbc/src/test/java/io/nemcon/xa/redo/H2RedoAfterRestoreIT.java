@@ -178,4 +178,70 @@ class H2RedoAfterRestoreIT extends RedoAfterRestoreConformance {
 
         assertThat(replayRedoLog()).extracting(result -> result.branch().id()).containsExactly(lost);
     }
+
+    /** Commits a withdrawal, and copies it to a redo file of its own. */
+    private void withdrawAndShip() throws Exception {
+        commitStatements(open("orders"), List.of(WITHDRAW_TEN));
+        shipToRedoLog();
+        closeSources();
+        redoShipping.close();
+    }
+
+    private void loseWithdrawalsAfterTheFirst(int count) throws Exception {
+        withdrawAndShip();
+        backUp();
+        for (int i = 0; i < count; i++) {
+            withdrawAndShip();
+        }
+        restore();
+    }
+
+    @Test
+    void laterCommitMarkerConfirmsPurgedBranchesAndDeletedFiles() throws Exception {
+        withdrawAndShip();
+        withdrawAndShip();
+        purgeCommitMarkers();
+        Files.delete(redoFolder.resolve("orders.000000000001.redo"));
+        assertThat(findLostBranches().doubts()).hasSize(2);
+
+        withdrawAndShip();
+
+        assertThat(findLostBranches().doubts()).isEmpty();
+        assertThat(findLostBranches().complete()).isTrue();
+    }
+
+    @Test
+    void commitsAfterRestoreDoNotConfirmBranchesThatWereNeverReplayed() throws Exception {
+        loseWithdrawalsAfterTheFirst(1);
+        withdrawAndShip();
+        purgeCommitMarkers();
+        withdrawAndShip();
+
+        Redo.Lost lost = findLostBranches();
+
+        assertThat(lost.doubts()).singleElement().asString().contains("may lack up to 2 of the transactions");
+        assertThat(lost.complete()).isFalse();
+    }
+
+    @Test
+    void completeReplayLeavesNoDoubtAfterPurge() throws Exception {
+        loseWithdrawalsAfterTheFirst(1);
+        assertThat(replayRedoLog()).hasSize(1);
+
+        purgeCommitMarkers();
+
+        assertThat(findLostBranches().branches()).isEmpty();
+        assertThat(findLostBranches().complete()).isTrue();
+    }
+
+    @Test
+    void deletedFileAmongLostBranchesIsReported() throws Exception {
+        loseWithdrawalsAfterTheFirst(2);
+        Files.delete(redoFolder.resolve("orders.000000000002.redo"));
+
+        Redo.Lost lost = findLostBranches();
+
+        assertThat(lost.doubts()).singleElement().asString().contains("orders.000000000003.redo are gone");
+        assertThat(lost.complete()).isFalse();
+    }
 }

@@ -7,7 +7,6 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.xa.redo.Redo.Presence;
 import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.ChangedRow;
 import io.nemcon.xa.redo.file.ChangedTable;
@@ -25,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,8 +106,7 @@ class PostgresRedoReplayIT {
         RedoFiles files = RedoFiles.findIn(List.of(folder), "orders");
         List<Redo.Result> results = new ArrayList<>();
         try (Redo redo = new Redo(DriverManager.getConnection(url), url)) {
-            Map<BranchId, Presence> missing =
-                    redo.findLostBranches(files, new Redo.Choice(0, null)).branches();
+            Redo.Lost missing = redo.findLostBranches(files, new Redo.Choice(0, null));
             redo.replay(files, missing, 0, dryRun, results::add);
         }
         return results;

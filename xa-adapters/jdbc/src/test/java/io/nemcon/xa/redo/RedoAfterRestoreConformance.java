@@ -12,7 +12,6 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.redo.Redo.Presence;
 import io.nemcon.xa.redo.file.RedoFiles;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -197,8 +196,7 @@ abstract class RedoAfterRestoreConformance extends TestBank {
         RedoFiles files = RedoFiles.findIn(List.of(redoFolder), null);
         List<Redo.Result> results = new ArrayList<>();
         try (Redo redo = new Redo(DriverManager.getConnection(url()), url())) {
-            Map<BranchId, Presence> missing =
-                    redo.findLostBranches(files, new Redo.Choice(0, null)).branches();
+            Redo.Lost missing = redo.findLostBranches(files, new Redo.Choice(0, null));
             List<Redo.Result> dryRunResults = new ArrayList<>();
             redo.replay(files, missing, 0, true, dryRunResults::add);
             redo.replay(files, missing, 0, false, results::add);
@@ -264,14 +262,17 @@ abstract class RedoAfterRestoreConformance extends TestBank {
     }
 
     private boolean isRedoLogComplete() throws Exception {
+        return findLostBranches().complete();
+    }
+
+    Redo.Lost findLostBranches() throws Exception {
         try (Redo redo = new Redo(DriverManager.getConnection(url()), url())) {
-            return redo.findLostBranches(RedoFiles.findIn(List.of(redoFolder), null), new Redo.Choice(0, null))
-                    .complete();
+            return redo.findLostBranches(RedoFiles.findIn(List.of(redoFolder), null), new Redo.Choice(0, null));
         }
     }
 
     @Test
-    void replaySkipsWholeBranchIfOneOfItsRowsHasChanged() throws Exception {
+    void replaySkipsWholeBranchUntilItsChangedRowIsCorrected() throws Exception {
         backUp();
         NemconDataSource orders = open("orders");
         commitStatements(orders, List.of(WITHDRAW_TEN, "update account set balance = balance + 10 where id = 2"));
@@ -289,6 +290,23 @@ abstract class RedoAfterRestoreConformance extends TestBank {
                         "account id=2: the row has been changed since: balance is '77', the transaction found '100'"
                                 + " and left '110'");
         assertThat(dumpTables().get("account").toString()).contains("100", "77");
+
+        purgeCommitMarkers();
+        executeAsDba("update account set balance = 100 where id = 2", "delete from log");
+        assertThat(replayRedoLog()).as("after a purge").singleElement().matches(Redo.Result::isReplayed);
+        assertThat(dumpTables().get("account").toString()).contains("90", "110");
+
+        purgeCommitMarkers();
+        assertThat(replayRedoLog()).isEmpty();
+        assertThat(findLostBranches().doubts()).isEmpty();
+    }
+
+    /** Leaves the undo log as it is when the database has been in use for longer than its retention time. */
+    void purgeCommitMarkers() throws SQLException {
+        RedoDialect dialect = RedoDialect.of(url());
+        executeAsDba(
+                "update " + dialect.undoLogTableName("redo") + " set floor = " + (1L << 60),
+                "delete from " + dialect.undoLogTableName("branch"));
     }
 
     @Test

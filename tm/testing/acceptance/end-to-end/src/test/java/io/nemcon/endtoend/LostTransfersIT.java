@@ -143,6 +143,9 @@ class LostTransfersIT extends EndToEnd {
         assertThat(redo("apply")).isZero();
         assertThat(shell.said())
                 .containsPattern("(?m)^0 transactions with 0 rows replayed, 0 skipped because of conflicts, ");
+        assertThat(redo("apply", "--gtrid", "00000000000000070000000100000000000000030000000000000001"))
+                .isEqualTo(1);
+        assertThat(shell.said()).contains("is not in the redo log");
     }
 
     private static void copyTree(Path from, Path to) throws IOException {

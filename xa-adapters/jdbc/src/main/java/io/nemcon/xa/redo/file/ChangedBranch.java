@@ -31,6 +31,11 @@ public record ChangedBranch(
         this(id, prepareOrder, application, preparedAtMs, rows, 0, true);
     }
 
+    /** Returns the branch without its changes, which may need much memory. */
+    public ChangedBranch withoutRows() {
+        return new ChangedBranch(id, prepareOrder, application, preparedAtMs, List.of());
+    }
+
     public boolean isNextPartOf(ChangedBranch previous) {
         return !previous.isLastPart && partIndex == previous.partIndex + 1 && id.equals(previous.id);
     }

@@ -25,6 +25,11 @@ record RedoFile(Path path, String resource, long number, boolean newest) {
         return folder.resolve(String.format("%s.%012d.redo", resource, number));
     }
 
+    /** Returns the empty file that exists if the database has lost the last branches of this file. */
+    Path restoreMarker() {
+        return path.resolveSibling(String.format("%s.%012d.restored", resource, number));
+    }
+
     /** Returns the files of a folder in the order in which they were written. */
     static List<RedoFile> listIn(Path folder, @Nullable String resource) throws IOException {
         List<RedoFile> files = new ArrayList<>();

@@ -6,9 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,12 @@ public final class RedoFiles {
          * interrupted the writer, and the whole branch follows again later.
          */
         void visit(ChangedBranch part) throws X;
+
+        /** Called before a file is read whose predecessor has been deleted. */
+        default void onGapBefore(Path file) throws X {}
+
+        /** Called between two branches if the database had lost the first when the second was copied. */
+        default void onRestore() throws X {}
     }
 
     /**
@@ -123,11 +132,31 @@ public final class RedoFiles {
      * @throws DamagedRedoFileException if a file has damage that a crash of its writer cannot explain
      */
     public <X extends Exception> void read(long sinceMs, Visitor<X> visitor) throws IOException, X {
+        Map<Path, Long> lastNumberByFolder = new HashMap<>();
         for (FileWithHeader one : files) {
-            if (Files.getLastModifiedTime(one.file().path()).toMillis() >= sinceMs - CLOCK_SKEW_TOLERANCE_MS) {
-                read(one.file(), visitor);
+            RedoFile file = one.file();
+            boolean oldest = lastNumberByFolder.isEmpty();
+            Long previous = lastNumberByFolder.put(file.path().toAbsolutePath().getParent(), file.number());
+            boolean gap = previous == null ? oldest && file.number() > 1 : file.number() > previous + 1;
+            if (gap && one.header().createdAtMs() >= sinceMs) {
+                visitor.onGapBefore(file.path());
+            }
+            if (Files.getLastModifiedTime(file.path()).toMillis() >= sinceMs - CLOCK_SKEW_TOLERANCE_MS) {
+                read(file, visitor);
+            }
+            if (Files.exists(file.restoreMarker())) {
+                visitor.onRestore();
             }
         }
+    }
+
+    /** Returns the last branch of these files, without its rows; null if they have none. */
+    static @Nullable ChangedBranch lastBranchOf(List<RedoFile> files) throws IOException {
+        AtomicReference<@Nullable ChangedBranch> last = new AtomicReference<>();
+        for (int i = files.size() - 1; i >= 0 && last.get() == null; i--) {
+            read(files.get(i), part -> last.set(part.withoutRows()));
+        }
+        return last.get();
     }
 
     private static <X extends Exception> void read(RedoFile file, Visitor<X> visitor) throws IOException, X {

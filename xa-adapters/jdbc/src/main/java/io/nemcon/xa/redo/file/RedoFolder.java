@@ -30,6 +30,11 @@ public final class RedoFolder implements AutoCloseable {
 
         /** Returns the database's time, in milliseconds since 1970. */
         long nowMs() throws X;
+
+        /** Whether the database is known to have lost this committed branch. */
+        default boolean hasLost(ChangedBranch branch) throws X {
+            return false;
+        }
     }
 
     private final Path folder;
@@ -38,6 +43,9 @@ public final class RedoFolder implements AutoCloseable {
     private final long sizeBytesMax;
     private @Nullable RandomAccessFile lockFile;
     private @Nullable RedoFileWriter writer;
+
+    /** The last branch in the files, without its rows. */
+    private @Nullable ChangedBranch lastBranch;
 
     /**
      * @param retention how long a file is kept after the last write to it
@@ -78,14 +86,18 @@ public final class RedoFolder implements AutoCloseable {
     /**
      * Writes the branches. They are on disk when this returns.
      *
-     * @param source queried when a new file is begun
+     * @param source the database that has committed them
      */
     public <X extends Exception> void append(List<ChangedBranch> branches, Source<X> source) throws IOException, X {
         open();
+        if (writer == null) {
+            recover();
+        }
+        boolean restored = markIfRestored(source);
         RedoFileWriter open = writer;
         writer = null; // Set again only on success, so that a failed writer is not reused.
         if (open != null
-                && open.length() >= ROLLOVER_SIZE_BYTES
+                && (restored || open.length() >= ROLLOVER_SIZE_BYTES)
                 && branches.get(0).partIndex() == 0) {
             open.close();
             open = null;
@@ -95,6 +107,36 @@ public final class RedoFolder implements AutoCloseable {
         }
         open.append(branches);
         writer = open;
+        lastBranch = branches.get(branches.size() - 1).withoutRows();
+    }
+
+    /**
+     * Marks the newest file if the database has lost its last branch, and returns whether it has. Otherwise a replay
+     * would take the branches that follow as proof that the database has the earlier ones.
+     */
+    private <X extends Exception> boolean markIfRestored(Source<X> source) throws IOException, X {
+        ChangedBranch last = lastBranch;
+        if (last == null || !source.hasLost(last)) {
+            return false;
+        }
+        LOG.warn(
+                "resource {} has lost transactions that are in its redo log: replay them with 'nemcon redo apply'",
+                resource);
+        for (RedoFile file : RedoFile.listIn(folder, resource)) {
+            if (file.newest()) {
+                Files.write(file.restoreMarker(), new byte[0]);
+            }
+        }
+        return true;
+    }
+
+    /** Repairs what the previous writer has left. An empty file is deleted, and its number is used again. */
+    private void recover() throws IOException {
+        List<RedoFile> files = RedoFile.listIn(folder, resource);
+        if (!files.isEmpty()) {
+            RedoFileWriter.repairAfterCrash(files.get(files.size() - 1).path());
+        }
+        lastBranch = RedoFiles.lastBranchOf(RedoFile.listIn(folder, resource));
     }
 
     private <X extends Exception> RedoFileWriter startNextFile(Source<X> source) throws IOException, X {
@@ -105,7 +147,6 @@ public final class RedoFolder implements AutoCloseable {
             RedoFile newest = files.get(files.size() - 1);
             // The database's clock may have gone backwards.
             createdAtMs = Math.max(createdAtMs, RedoFiles.createdAtMs(newest) + 1);
-            RedoFileWriter.repairAfterCrash(newest.path());
             number = newest.number() + 1;
         }
         Path path = RedoFile.path(folder, resource, number);
@@ -142,6 +183,7 @@ public final class RedoFolder implements AutoCloseable {
             }
             size -= Files.size(file.path());
             Files.delete(file.path());
+            Files.deleteIfExists(file.restoreMarker());
         }
     }
 

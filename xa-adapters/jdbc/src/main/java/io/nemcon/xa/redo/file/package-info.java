@@ -22,6 +22,9 @@
  * the result of a crash, and is skipped. Anywhere else it is damage, and the file is refused. A branch that was
  * interrupted between two parts is written again in full. A branch that appears twice is replayed once.
  *
+ * <p>If the writer finds that the database has lost the last branch of a file, it creates the empty file
+ * {@code RESOURCE.NUMBER.restored} and continues with the next number.
+ *
  * <p>A value is stored as text that its database parses back to the same value. For PostgreSQL that is its output with
  * {@code DateStyle} ISO in UTC. For MariaDB and H2 it is plain text, with binary values in hexadecimal.
  *
