@@ -83,19 +83,6 @@ public class DecisionTable {
         return index;
     }
 
-    /**
-     * Returns whether the session's row is still in the table. The query runs inside a branch's transaction, and must
-     * not abort it. A false result only triggers a full check. In databases where reading a table prevents it from
-     * being dropped, this also ensures that the decision goes into the same table.
-     */
-    protected boolean isUnchanged(Connection inTransaction, Gtrid sessionKey, ServerState state) {
-        try {
-            return queryString(inTransaction, selectOutcomeSql(sessionKey)) != null;
-        } catch (SQLException gone) {
-            return false;
-        }
-    }
-
     /** Returns the SQL that reads the outcome from a transaction's row. */
     public final String selectOutcomeSql(Gtrid gtrid) {
         return "SELECT outcome FROM " + name + " WHERE gtrid = '" + gtrid + "'";
