@@ -145,4 +145,19 @@ class UndoBranchOnPostgresIT extends PostgresUndoTest {
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
         assertThat(balance(1)).isEqualTo("90");
     }
+
+    @Test
+    void workBeforeAndAfterResetAllIsUndone() throws SQLException {
+        installUndo();
+        NemconDataSource orders = open("orders");
+        Transaction transaction = withdrawTen(orders);
+        execute(orders, "reset all");
+        execute(orders, WITHDRAW_TEN);
+        Branch branch = endWorkAndGetBranch(transaction);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+
+        assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
+        branch.release();
+        assertThat(balance(1)).isEqualTo("100");
+    }
 }

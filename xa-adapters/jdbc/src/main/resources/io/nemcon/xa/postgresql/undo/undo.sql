@@ -279,7 +279,7 @@ begin
   update nemcon.branch b set undone_by = pg_current_xact_id() where b.tx = undone.tx;
   perform set_config('nemcon.capture', 'undo', true), set_config('nemcon.undoing', undone.tx::text, true), set_config('nemcon.upkeep', 'on', true);
   execute 'select count(*) from (' || nemcon.images_sql() || ') i' into found_images using array[undone.tx];
-  if found_images <> coalesce(undone.images, 0) then
+  if found_images < undone.images then -- there are more if RESET ALL has cleared the count
     error_detail := format('%s of its images were removed', undone.images - found_images);
     if not p_leave_changed then
       raise exception 'of % changes % are in the undo log', undone.images, found_images using errcode = 'NU001', table = 'nemcon.branch', column = 'tx=' || undone.tx, detail = error_detail;
