@@ -19,6 +19,9 @@ final class H2UndoSession implements UndoSession {
 
     private static final Duration TERMINATE_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The SQLSTATE with which the undo log refuses a vote before it writes the branch's row. */
+    private static final String VOTE_REFUSED = "25000";
+
     private final H2Connection connection;
     private final H2WorkTracker workTracker;
     private final WorkGate gate;
@@ -26,8 +29,8 @@ final class H2UndoSession implements UndoSession {
 
     private long commitPosition;
 
-    /** The branch, once its vote has been sent. */
-    private @Nullable BranchId voted;
+    /** The branch whose vote was answered by an error that may have come after the commit. */
+    private @Nullable BranchId failedVote;
 
     H2UndoSession(H2Connection connection, H2WorkTracker workTracker, WorkGate gate, H2UndoLog undoLog) {
         this.connection = connection;
@@ -52,8 +55,12 @@ final class H2UndoSession implements UndoSession {
 
     @Override
     public void commitPhaseOne(BranchId branch, boolean onePhase) throws SQLException {
-        voted = branch;
-        commitPosition = undoLog.toLogPosition(connection.commitPhaseOne(H2Functions.encodeId(branch), onePhase));
+        try {
+            commitPosition = undoLog.toLogPosition(connection.commitPhaseOne(H2Functions.encodeId(branch), onePhase));
+        } catch (SQLException e) {
+            failedVote = VOTE_REFUSED.equals(e.getSQLState()) ? null : branch;
+            throw e;
+        }
     }
 
     @Override
@@ -64,8 +71,8 @@ final class H2UndoSession implements UndoSession {
     @Override
     public void rollback() throws SQLException {
         connection.rollback();
-        if (voted != null) {
-            FailedVote.requireNoEffect(undoLog.stateOf(connection, voted));
+        if (failedVote != null) {
+            FailedVote.requireNoEffect(undoLog.stateOf(connection, failedVote));
             connection.rollback();
         }
     }

@@ -110,6 +110,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
                     log,
                     () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
             session.begin();
+            work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(
                             id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))

@@ -230,6 +230,9 @@ final class MariaDbUndoSession implements UndoSession {
             // The driver may have repeated the vote in a new session, while the first one is still committing.
             throw error;
         }
+        if (MariaDbErrors.is(error, MariaDbUndoSchema.UNDONE_BEFORE)) {
+            return; // The row that is there was not written by this vote.
+        }
         FailedVote.requireNoEffect(log.stateOf(connection, id));
         endRead();
     }

@@ -15,9 +15,6 @@ import java.util.List;
  */
 final class BranchProcedures {
 
-    /** A vote that came after the branch was undone. */
-    static final int UNDONE_BEFORE = 30_302;
-
     /** A statement has ended the transaction. */
     static final int ENDED_BEFORE = 30_304;
 
@@ -86,7 +83,7 @@ final class BranchProcedures {
                                 + " whose statements can have been rolled back",
                         SqlTemplate.of("branches.sql", "vote")
                                 .with("requireWritable", REQUIRE_WRITABLE)
-                                .with("undoneBefore", UNDONE_BEFORE)
+                                .with("undoneBefore", MariaDbUndoSchema.UNDONE_BEFORE)
                                 .with("notCaptured", MariaDbUndoSchema.NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
@@ -111,7 +108,7 @@ final class BranchProcedures {
                         SqlTemplate.of("branches.sql", "recordIntent")
                                 .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("ownNumber", dialect.mine())
-                                .with("undoneBefore", UNDONE_BEFORE)
+                                .with("undoneBefore", MariaDbUndoSchema.UNDONE_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .text()),
                 new Step(

@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  */
 public final class MariaDbUndoSchema implements UndoSchema {
 
+    /** The error code of a vote whose branch has a row already, as after its undo. */
+    public static final int UNDONE_BEFORE = 30_302;
+
     /** The error code of a vote in a session that has lost its variables, as by a reconnect. */
     public static final int NOT_CAPTURED = 30_303;
 
