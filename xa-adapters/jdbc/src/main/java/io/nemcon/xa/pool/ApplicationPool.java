@@ -1,6 +1,5 @@
 package io.nemcon.xa.pool;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.ConnectionPool;
 import java.sql.Connection;
@@ -75,12 +74,9 @@ public final class ApplicationPool implements ConnectionPool {
         ((LentConnection) borrowed).evict();
     }
 
-    /** The connections of other pools are found out one by one, when they are borrowed. */
     @Override
     public void evictOthers() {
-        if (lender.dataSource() instanceof HikariDataSource hikari) {
-            ConnectionPool.of(hikari).evictOthers();
-        }
+        lender.evictIdle();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.nemcon.xa.pool;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.SideConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +34,9 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
             this.driver = DriverAccess.of(sample);
         }
         for (Purpose purpose : Purpose.values()) {
-            reservations.put(purpose, new Reservation(() -> lent(source.getConnection()), driver.adapter() != null));
+            reservations.put(
+                    purpose,
+                    new Reservation(() -> lent(source.getConnection()), driver.adapter() != null, this::evictIdle));
         }
     }
 
@@ -81,6 +85,16 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
     /** Borrows a connection for the application's work. */
     LentConnection borrow() throws SQLException {
         return lent(takeForWork());
+    }
+
+    /**
+     * Replaces the pool's other connections, which the same fault may have left silent. It would take seconds to find
+     * that out for each of them, as it still does with other pools than HikariCP.
+     */
+    void evictIdle() {
+        if (source instanceof HikariDataSource hikari) {
+            ConnectionPool.of(hikari).evictOthers();
+        }
     }
 
     /** Returns what a pool of Nemcon's takes its connections from. */

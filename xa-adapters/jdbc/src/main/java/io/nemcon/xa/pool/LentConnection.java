@@ -130,6 +130,15 @@ final class LentConnection extends DelegatingConnection {
         return ended.get() || physical.isClosed();
     }
 
+    /** Whether it is still borrowed, although the driver has closed it. */
+    boolean isBroken() {
+        try {
+            return !ended.get() && physical.isClosed();
+        } catch (SQLException broken) {
+            return true;
+        }
+    }
+
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
         return type.isInstance(physical) ? type.cast(physical) : physical.unwrap(type);

@@ -22,6 +22,7 @@ final class Reservation {
 
     private final Connecting.Opening<LentConnection> source;
     private final boolean keepsSessionState;
+    private final Runnable onBroken;
 
     /** This and the fields below are guarded by this object. Drivers and pools are called without its monitor. */
     private @Nullable LentConnection connection;
@@ -38,8 +39,12 @@ final class Reservation {
     private boolean fetching;
     private @Nullable SQLException fetchFailure;
 
-    /** @param keepsSessionState whether adapters leave locks and variables in the session, so that it is not given back */
-    Reservation(Connecting.Opening<LentConnection> source, boolean keepsSessionState) {
+    /**
+     * @param keepsSessionState whether adapters leave locks and variables in the session, so that it is not given back
+     * @param onBroken is called before a broken connection is replaced
+     */
+    Reservation(Connecting.Opening<LentConnection> source, boolean keepsSessionState, Runnable onBroken) {
+        this.onBroken = onBroken;
         this.source = source;
         this.keepsSessionState = keepsSessionState;
     }
@@ -162,6 +167,9 @@ final class Reservation {
 
     /** Asks for a replacement at once, before the application's load takes the place that becomes free in its pool. */
     void discard(LentConnection session) {
+        if (session.isBroken()) {
+            onBroken.run();
+        }
         synchronized (this) {
             if (connection != session) {
                 return;

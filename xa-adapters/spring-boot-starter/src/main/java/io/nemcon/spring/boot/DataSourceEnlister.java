@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
@@ -24,6 +25,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
@@ -84,7 +86,7 @@ final class DataSourceEnlister {
             return route(source, router, name, wanted.getRouting());
         }
         try {
-            return isEnlisted(source) ? source : replace(source, name, wanted.getMode() == Mode.LOCAL);
+            return isEnlisted(source) ? source : replace(source, name, wanted.getMode());
         } catch (DatabaseRefusedException | SQLException refused) {
             throw new UnsafeBeanException(
                     "The data source '" + name + "' can't take part in transactions: " + refused.getMessage() + ".",
@@ -150,8 +152,8 @@ final class DataSourceEnlister {
         return enlisted;
     }
 
-    /** @param local whether the application asks for local mode, and so vouches for the data source */
-    private DataSource replace(DataSource source, String name, boolean local) throws SQLException {
+    /** @param mode null unless the application has set one, by which it vouches for the data source */
+    private DataSource replace(DataSource source, String name, @Nullable Mode mode) throws SQLException {
         String resource = names.ofDataSource(name);
         String prefix = NamedDatabases.prefixOf(name);
         ShardedDataSource sharded =
@@ -166,18 +168,22 @@ final class DataSourceEnlister {
         if (settings != null) {
             return DataSourceProxies.of(source, databases.inPlaceOf(settings, resource, prefix));
         }
-        if (local || PoolSettingsReader.isPlain(source)) {
-            return DataSourceProxies.of(source, databases.pooling(source, resource, prefix));
-        }
-        if (connectsThroughNemcon(source)) {
+        boolean plain = PoolSettingsReader.isPlain(source);
+        if (mode != Mode.LOCAL && !plain && connectsThroughNemcon(source)) {
             return source;
+        }
+        if (mode != null && source instanceof HikariDataSource) {
+            return DataSourceProxies.of(source, databases.borrowingWithoutLogin(source, resource, prefix));
+        }
+        if (mode != null || plain) {
+            return DataSourceProxies.of(source, databases.pooling(source, resource, prefix));
         }
         throw notEnlisted(
                 name,
                 source,
                 "Nemcon can't determine which database it connects to",
                 "Declare the pool behind it as a bean. If all its connections go to one database and may be shared"
-                        + " between threads, set " + prefix + ".mode=local instead.");
+                        + " between threads, set " + prefix + ".mode=local or another mode instead.");
     }
 
     /** Whether the data source is one of Nemcon's, or says that it wraps one. */

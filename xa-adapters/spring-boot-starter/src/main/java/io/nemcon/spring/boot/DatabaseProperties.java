@@ -33,7 +33,7 @@ public class DatabaseProperties {
 
     /**
      * Mode of the database in transactions: two-phase, undo, or local. Default: two-phase, or local if Nemcon has no
-     * adapter for the URL.
+     * adapter for the database, or reaches MySQL or MariaDB through a wrapping driver or a pool whose URL it can't read.
      */
     private @Nullable Mode mode;
 

@@ -252,6 +252,31 @@ class OwnDataSourcesIT {
     }
 
     @EnableAutoConfiguration
+    static class PoolsWithoutUrls {
+
+        @Bean
+        @Primary
+        DataSource orders(@Value("${first.url}") String url) {
+            HikariDataSource pool = new HikariDataSource();
+            pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
+            pool.addDataSourceProperty("url", url);
+            pool.setMaximumPoolSize(2);
+            return pool;
+        }
+
+        @Bean
+        DataSource stock(@Value("${stock.url:${second.url}}") String url) {
+            HikariDataSource pool = new TokenPool();
+            pool.setJdbcUrl(url);
+            pool.setMaximumPoolSize(2);
+            return pool;
+        }
+    }
+
+    /** Nemcon can't know how a subclass logs in. */
+    static class TokenPool extends HikariDataSource {}
+
+    @EnableAutoConfiguration
     static class PoolGivenToNemcon {
 
         @Bean
@@ -407,6 +432,29 @@ class OwnDataSourcesIT {
                             .getTotalConnections())
                     .isBetween(1, 3);
         }
+    }
+
+    @Test
+    void poolsWithoutReadableLoginsPrepareTheirBranches() {
+        try (ConfigurableApplicationContext shop = start(PoolsWithoutUrls.class, "nemcon.decided-by=group")) {
+            new Run(shop).in(PROPAGATION_REQUIRED, status -> {
+                for (String name : List.of("orders", "stock")) {
+                    new JdbcTemplate(shop.getBean(name, DataSource.class)).update("insert into sale (id) values (1)");
+                }
+            });
+
+            assertThat(Applications.sales(shop, "first")).containsExactly("1:0");
+            assertThat(Applications.sales(shop, "second")).containsExactly("1:0");
+        }
+    }
+
+    @Test
+    void aModeThatAPoolDoesNotAllowStopsTheStart() {
+        assertThatThrownBy(() -> start(
+                        PoolsWithoutUrls.class,
+                        "stock.url=jdbc:h2:mem:token",
+                        "nemcon.datasource.stock.mode=two-phase"))
+                .hasStackTraceContaining("two-phase mode is not possible");
     }
 
     @Test
