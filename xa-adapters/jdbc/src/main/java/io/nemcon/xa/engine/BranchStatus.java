@@ -82,7 +82,8 @@ public record BranchStatus(Kind kind, String detail) {
                                         + " another session rolled it back"
                                         + because())
                         : BranchEnd.ROLLED_BACK;
-            case LEFT_TO_AGENT, PENDING, UNKNOWN -> BranchEnd.unsettled(detail);
+            case LEFT_TO_AGENT -> BranchEnd.AWAITING_REDO_COPY;
+            case PENDING, UNKNOWN -> BranchEnd.unsettled(detail);
         };
     }
 

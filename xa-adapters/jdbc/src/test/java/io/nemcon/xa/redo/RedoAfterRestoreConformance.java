@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.agent.Shipping;
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.PrepareAnswer;
-import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Vote;
@@ -170,7 +170,7 @@ abstract class RedoAfterRestoreConformance extends TestBank {
         Branch branch = endWorkAndGetBranch(transaction);
         PrepareAnswer vote = branch.prepare();
         assertThat(vote.vote()).as(vote.toString()).isEqualTo(Vote.YES);
-        assertThat(branch.commit().ended()).isIn(Ended.COMMITTED, Ended.UNSETTLED);
+        assertThat(branch.commit()).isIn(BranchEnd.COMMITTED, BranchEnd.AWAITING_REDO_COPY);
         branch.release();
         return transaction.id("orders");
     }

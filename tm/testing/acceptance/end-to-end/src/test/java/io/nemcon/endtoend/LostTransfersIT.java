@@ -6,6 +6,7 @@ import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.RunFolder;
@@ -92,7 +93,13 @@ class LostTransfersIT extends EndToEnd {
     // A restored backup lacks transfers, as a replica may that takes over.
     @Test
     void transfersThatARestoredDatabaseLostAreDoneAgainAndItsIncidentIsClosed() throws Exception {
+        DistributedLock job = nemcon.locks().lock("job");
+        job.lock();
         banks.transfer(BEFORE);
+        assertThat(job.isHeldByCurrentThread())
+                .as("the lock after commits with a redo log")
+                .isTrue();
+        job.unlock();
         eventually().until(() -> inTheRedoLog() == BEFORE);
         eventually().untilAsserted(() -> assertThat(shell.expect(
                                 0,
