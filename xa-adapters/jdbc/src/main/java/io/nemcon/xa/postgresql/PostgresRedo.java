@@ -94,6 +94,14 @@ final class PostgresRedo implements RedoDialect {
         return "nemcon." + table;
     }
 
+    /** Even if a superuser has created the table, the log's owner can write it, and all users of the schema can read it. */
+    @Override
+    public List<String> afterCreateTableSql(String tableName) {
+        return List.of(
+                "grant select on " + tableName + " to public",
+                "select nemcon.give_to_owner() where current_setting('is_superuser')::boolean");
+    }
+
     @Override
     public String nowMsSql() {
         return epochMsSql("clock_timestamp()");

@@ -90,6 +90,10 @@ class PostgresRedoReplayIT {
     }
 
     private List<Redo.Result> writeAndReplay(boolean dryRun, ChangedBranch... branches) throws Exception {
+        return writeAndReplay(url, dryRun, branches);
+    }
+
+    private List<Redo.Result> writeAndReplay(String login, boolean dryRun, ChangedBranch... branches) throws Exception {
         try (RedoFolder written = new RedoFolder(folder, "orders", Duration.ofDays(1), Long.MAX_VALUE)) {
             written.append(List.of(branches), new RedoFolder.Source<IOException>() {
                 @Override
@@ -105,7 +109,7 @@ class PostgresRedoReplayIT {
         }
         RedoFiles files = RedoFiles.findIn(List.of(folder), "orders");
         List<Redo.Result> results = new ArrayList<>();
-        try (Redo redo = new Redo(DriverManager.getConnection(url), url)) {
+        try (Redo redo = new Redo(DriverManager.getConnection(login), url)) {
             Redo.Lost missing = redo.findLostBranches(files, new Redo.Choice(0, null));
             redo.replay(files, missing, 0, dryRun, results::add);
         }
@@ -114,6 +118,14 @@ class PostgresRedoReplayIT {
 
     private String queryBalances() throws Exception {
         return TestPostgres.selectValue(url, "select string_agg(owner || balance, ' ' order by id) from account");
+    }
+
+    @Test
+    void ownerCanReplayAfterSuperuserHas() throws Exception {
+        writeAndReplay(TestPostgres.asAdmin(url), false, branch(1, balanceUpdate("ann", 1, "100.00", "90.00")));
+        writeAndReplay(false, branch(2, balanceUpdate("bob", 2, "50.00", "60.00")));
+
+        assertThat(queryBalances()).isEqualTo("ann90.00 bob60.00");
     }
 
     @Test
