@@ -45,7 +45,7 @@ class GeneratedTransactionsIT {
             "postgresql/undo/url/single/defaults/.*/group",
             "postgresql/undo/hikari/single/defaults/url/.*/auto$",
             "mariadb/local/hikari-subclass/list",
-            "mariadb/two-phase/tomcat/single/.*/no-url",
+            "mariadb/two-phase/tomcat/single/.*/no-url/.*/auto$",
             "mariadb/undo/dbcp2/single/.*/no-url",
             "h2/local/hikari/",
             "h2/two-phase/url",
