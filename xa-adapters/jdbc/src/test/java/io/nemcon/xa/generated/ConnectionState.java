@@ -1,5 +1,6 @@
 package io.nemcon.xa.generated;
 
+import com.alibaba.druid.pool.DruidPooledConnection;
 import com.mysql.cj.jdbc.JdbcConnection;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,7 +21,7 @@ record ConnectionState(
 
     static ConnectionState of(Connection connection, Product product) throws SQLException {
         // On PostgreSQL a query may begin a transaction. The InnoDB drivers need one to learn the server's status.
-        boolean inTransaction = product.isPostgres() && isInTransaction(connection);
+        boolean inTransaction = product.isPostgres() && isInTransaction(connection) && !isNewInDruid(connection);
         String server = serverSettings(connection, product);
         inTransaction |= product.isInnoDb() && isInTransaction(connection);
         ConnectionState state = new ConnectionState(
@@ -34,6 +35,12 @@ record ConnectionState(
             connection.rollback();
         }
         return state;
+    }
+
+    /** Druid itself may begin a transaction when it sets up a connection without auto-commit. */
+    private static boolean isNewInDruid(Connection connection) {
+        return connection instanceof DruidPooledConnection druid
+                && druid.getConnectionHolder().getUseCount() <= 1;
     }
 
     private static String serverSettings(Connection connection, Product product) throws SQLException {

@@ -30,7 +30,7 @@ record Outcome(Plan plan, Answer answer, Writes tested, Writes other, boolean lo
             case ROLLED_BACK ->
                 disturbed || plan.ending() == Plan.Ending.VETOED || plan.ending() == Plan.Ending.ROLLBACK;
             case UNKNOWN -> lostConnection;
-            case MIXED -> Limits.allowsMixedOutcome(setup, plan);
+            case MIXED -> Limits.allowsMixedOutcome(setup, plan, lostConnection);
             case UNDOCUMENTED -> false;
         };
     }

@@ -1,7 +1,9 @@
 package io.nemcon.xa.generated;
 
 import io.nemcon.client.DecidedBy;
+import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.xa.spi.Mode;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ record Setup(
         }
     }
 
-    /** The form of the URL. A list names the same server twice. */
+    /** The form of the URL. */
     enum Address {
         SINGLE,
         LIST,
@@ -108,13 +110,20 @@ record Setup(
     }
 
     /** Returns the application's URL for the plain URL of its database. */
-    String url(String plain) {
+    String url(String plain) throws IOException {
         String url = (product == Product.UNKNOWN ? UnknownDriver.INSTANCE.url(plain) : plain) + option.text;
         return switch (address) {
             case SINGLE -> url;
-            case LIST -> url.replaceFirst("//([^/]+)", product == Product.MARIADB ? "sequential://$1,$1" : "//$1,$1");
+            case LIST ->
+                url.replaceFirst(
+                        "//([^/]+)", (product == Product.MARIADB ? "sequential:" : "") + "//$1," + secondServer());
             case WRAPPED -> WrappingDriver.TRANSPARENT.url(url);
         };
+    }
+
+    /** The same server again, or one that is down where Nemcon refuses two writable servers. */
+    private String secondServer() throws IOException {
+        return product.isInnoDb() && mode != Mode.LOCAL ? "localhost:" + FreePorts.port() : "$1";
     }
 
     /** Returns its name, which is also a pattern that matches only this set-up. */

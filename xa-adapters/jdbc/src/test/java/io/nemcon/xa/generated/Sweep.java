@@ -39,6 +39,7 @@ final class Sweep {
             } else {
                 COMMITS.forEach(ending -> plans.add(Plan.of(ending, Step.INSERT, step)));
                 plans.add(Plan.of(Plan.Ending.VETOED, Step.INSERT, step));
+                plans.add(Plan.of(Plan.Ending.WITH_WRITER, Step.INSERT, step, Step.INSERT));
             }
         }
         return plans;

@@ -47,7 +47,7 @@ record Work(Connection connection, Writes writes, Product product, Database data
             case FAILING_DEFERRED_TRIGGER -> write("insert into item (id, quantity) values (?, -1)");
             case COMMITTING_PROCEDURE -> execute("call commit_work()");
             case DISCARDING_PROCEDURE -> execute("call discard_work()");
-            case KILL_SESSION -> database.kill(connection);
+            case KILL_SESSION -> killSession();
         }
     }
 
@@ -76,6 +76,12 @@ record Work(Connection connection, Writes writes, Product product, Database data
         if (product.isInnoDb()) {
             execute(READ);
         }
+    }
+
+    /** Reads first, because nobody notices the end of a session in which no transaction has begun. */
+    private void killSession() throws SQLException {
+        execute(READ);
+        database.kill(connection);
     }
 
     private void insertDuplicate() throws SQLException {
