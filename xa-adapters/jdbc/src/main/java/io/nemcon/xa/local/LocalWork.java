@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the work on a branch's connection by its SQL and its errors, since nothing else is the same in every database.
- * Thread-safe.
+ * Tracks the work on a branch's connection by its SQL and its errors. That a branch has only read is a hint, which the
+ * database has to confirm. Thread-safe.
  */
 public final class LocalWork implements WorkListener, ObservedWork {
 
