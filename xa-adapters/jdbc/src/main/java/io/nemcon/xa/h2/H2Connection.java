@@ -39,10 +39,9 @@ final class H2Connection extends DelegatingConnection {
     private @Nullable PreparedStatement phaseOneStatement;
 
     /**
-     * In undo mode, whether the last transaction ended with {@link #commitPhaseOne}, and the connection has not been
-     * used since.
+     * In undo mode, whether the last transaction was that of a branch, and the connection has not been used since.
      */
-    private volatile boolean unusedSinceCommit;
+    private volatile boolean unusedSinceBranchEnd;
 
     H2Connection(XAConnection xaConnection) throws SQLException {
         this.xaConnection = xaConnection;
@@ -79,18 +78,24 @@ final class H2Connection extends DelegatingConnection {
 
     /** Must be called before a statement runs on the connection, so that the next rollback is not skipped. */
     void markUsed() {
-        unusedSinceCommit = false;
+        unusedSinceBranchEnd = false;
     }
 
     /**
-     * Rolls back, as the pool does with each returned connection. Right after {@link #commitPhaseOne} there is nothing
+     * Rolls back, as the pool does with each returned connection. Right after the end of a branch there is nothing
      * to roll back, so the round trip is skipped.
      */
     @Override
     public void rollback() throws SQLException {
-        if (!unusedSinceCommit) {
+        if (!unusedSinceBranchEnd) {
             handle.rollback();
         }
+    }
+
+    /** Rolls back a branch in undo mode. The pool then sends no rollback, after whose failure it would keep the connection. */
+    void rollBackBranch() throws SQLException {
+        handle.rollback();
+        unusedSinceBranchEnd = true;
     }
 
     /**
@@ -108,7 +113,7 @@ final class H2Connection extends DelegatingConnection {
         call.setBoolean(2, onePhase);
         call.setString(3, APPLICATION_NAME);
         try (ResultSet result = call.executeQuery()) {
-            unusedSinceCommit = true;
+            unusedSinceBranchEnd = true;
             return result.next() && result.getObject(1) instanceof Long number ? number : 0;
         }
     }

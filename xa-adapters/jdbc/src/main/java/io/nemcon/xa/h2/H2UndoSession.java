@@ -49,7 +49,7 @@ final class H2UndoSession implements UndoSession {
         if (connection.hasWritten()) {
             return false;
         }
-        connection.rollback();
+        connection.rollBackBranch();
         return true;
     }
 
@@ -70,10 +70,10 @@ final class H2UndoSession implements UndoSession {
 
     @Override
     public void rollback() throws SQLException {
-        connection.rollback();
+        connection.rollBackBranch();
         if (failedVote != null) {
             FailedVote.requireNoEffect(undoLog.stateOf(connection, failedVote));
-            connection.rollback();
+            connection.rollBackBranch();
         }
     }
 
