@@ -36,18 +36,25 @@ final class CaptureOption {
 
         private volatile boolean capturedAtLogin = true;
 
+        private volatile boolean remembers = true;
+
+        /** Says that the sessions log in without the option and keep their state, so RESET ALL may have changed it. */
+        void assumeNothing() {
+            remembers = false;
+        }
+
         /** Says that the sessions log in without the option. To be called before the first of them is used. */
         void assumeOffByDefault() {
             capturedAtLogin = false;
         }
 
         /**
-         * Turns capture on or off. To be called outside of a transaction; sends a statement only if that is a change.
+         * Turns capture on or off. To be called outside of a transaction; sends a statement only if that may be a change.
          */
         void set(Connection pooled, boolean captured) throws SQLException {
             Connection session = pooled.unwrap(BaseConnection.class);
             boolean asAtLogin = captured == capturedAtLogin;
-            if (asAtLogin != changed.contains(session)) {
+            if (remembers && asAtLogin != changed.contains(session)) {
                 return;
             }
             pooled.setAutoCommit(true);

@@ -71,14 +71,17 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
 
     /**
      * Turns capture on by the login options of each connection, so that RESET ALL does not turn it off. A pooler
-     * refuses or drops such options, so there it is turned on for each transaction.
+     * refuses or drops such options, and an application's data source takes none, so there it is turned on for each
+     * transaction.
      */
     @Override
     public void configure(HikariConfig pool) {
         boolean pooled = plain.detectPooler();
         plain.configure(pool);
         pool.getDataSourceProperties().remove(Mode.PROPERTY); // no driver knows it
-        if (!pooled) {
+        if (pool.getDataSource() != null) {
+            capturing.assumeNothing();
+        } else if (!pooled) {
             CaptureOption.add(pool);
         }
     }

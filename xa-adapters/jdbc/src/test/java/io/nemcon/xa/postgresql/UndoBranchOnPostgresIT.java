@@ -9,6 +9,7 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
@@ -18,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** Branches in undo mode on PostgreSQL while nothing fails. */
 class UndoBranchOnPostgresIT extends PostgresUndoTest {
@@ -159,5 +161,25 @@ class UndoBranchOnPostgresIT extends PostgresUndoTest {
         assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
         branch.release();
         assertThat(balance(1)).isEqualTo("100");
+    }
+
+    @Test
+    void workOverAnApplicationsDataSourceIsCapturedEvenAfterResetAll() throws SQLException {
+        installUndo();
+        PGSimpleDataSource driver = new PGSimpleDataSource();
+        driver.setUrl(url);
+        NemconDataSource orders = open(NemconDataSource.builder(transactions, registrar, "orders")
+                .dataSource(driver)
+                .mode(Mode.UNDO)
+                .examine(false)
+                .maximumPoolSize(1));
+
+        for (int i = 0; i < 2; i++) {
+            withdrawTen(orders);
+            assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+            execute(orders, "reset all");
+        }
+
+        assertThat(balance(1)).isEqualTo("80");
     }
 }
