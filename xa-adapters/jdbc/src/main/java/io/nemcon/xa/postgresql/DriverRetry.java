@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
@@ -8,6 +9,7 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
 import org.postgresql.core.QueryExecutor;
 import org.postgresql.core.ResultHandlerBase;
+import org.postgresql.core.TransactionState;
 
 /**
  * Keeps the driver from turning a failed end of a transaction into a success. The driver silently sends a message again
@@ -28,13 +30,21 @@ final class DriverRetry {
         statement.unwrap(BaseStatement.class).executeWithFlags(sql, QueryExecutor.QUERY_SUPPRESS_BEGIN);
     }
 
+    /** Commits the open transaction of this connection or wrapper, if there is one. */
+    static void commitIfOpen(Connection connection) throws SQLException {
+        BaseConnection driver = connection.unwrap(BaseConnection.class);
+        if (driver.getTransactionState() != TransactionState.IDLE) {
+            SynchronousCommit.requireAcknowledged(commitOnce(driver));
+        }
+    }
+
     /**
      * Sends COMMIT exactly once, and checks that the server has answered with that command's tag. {@code
      * Connection.commit} would show a second attempt only by a warning, which {@code client_min_messages} may hide.
      *
      * @return the server's warnings
      */
-    static @Nullable SQLWarning commitOnce(BaseConnection connection) throws SQLException {
+    private static @Nullable SQLWarning commitOnce(BaseConnection connection) throws SQLException {
         SQLWarning beforeFirst = new SQLWarning();
         ResultHandlerBase answer = new ResultHandlerBase() {
             @Override

@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.pool.DriverAccess;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +12,7 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 
-/** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Uses no class of its driver. */
+/** What ends a local transaction in a PostgreSQL that is reached with plain JDBC. Its driver may be hidden. */
 final class PostgresCommitRules extends CommitRules {
 
     /** PostgreSQL's own words for the statements that end a transaction. */
@@ -20,8 +21,11 @@ final class PostgresCommitRules extends CommitRules {
     /** The SQLSTATEs of a repeated COMMIT, an aborted transaction, and a deferred trigger's RAISE. */
     private static final Set<String> REFUSALS = Set.of(DriverRetry.NO_TRANSACTION, "25P02", "P0001");
 
+    private final boolean showsDriver;
+
     PostgresCommitRules(Connection connection) throws SQLException {
         super(connection.getMetaData().dataDefinitionCausesTransactionCommit(), Savepoints.RELEASE);
+        this.showsDriver = DriverAccess.of(connection).adapter() != null;
     }
 
     @Override
@@ -36,12 +40,17 @@ final class PostgresCommitRules extends CommitRules {
 
     @Override
     protected boolean refusesCommit(SQLException error) {
-        return super.refusesCommit(error) || REFUSALS.contains(String.valueOf(error.getSQLState()));
+        return super.refusesCommit(error)
+                || REFUSALS.contains(String.valueOf(error.getSQLState()))
+                || (showsDriver && PostgresErrors.isRefusal(error));
     }
 
-    /** Only a warning shows that the driver has repeated a failed COMMIT: see {@link DriverRetry}. */
+    /** Without the driver, only a warning shows that it has repeated a failed COMMIT: see {@link DriverRetry}. */
     @Override
     protected void commit(Connection connection) throws SQLException {
+        if (showsDriver) {
+            DriverRetry.commitIfOpen(connection);
+        }
         connection.commit();
         for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
             if (DriverRetry.NO_TRANSACTION.equals(warning.getSQLState())) {

@@ -50,6 +50,9 @@ final class PostgresSession implements Decisions.Work {
     /** Whether query mode and autosave differ from those of the application's work. */
     private boolean switched;
 
+    /** Whether the application has the driver's connection. */
+    private volatile boolean unwrapped;
+
     /** @param pooled null for a direct connection, whose transaction begins with its first statement */
     PostgresSession(
             Connection borrowed, Duration answerTimeout, Pooler.@Nullable Start pooled, VoteQueryCache voteQueries)
@@ -92,6 +95,27 @@ final class PostgresSession implements Decisions.Work {
         } catch (SQLException closed) {
             return false;
         }
+    }
+
+    /** Whether the driver sets savepoints before the application's statements. */
+    boolean savesAutomatically() {
+        return savepointsOfWork != AutoSave.NEVER;
+    }
+
+    /**
+     * Has {@link #reset} validate the connection if no command has ended the branch. The driver does not close a
+     * connection that breaks at the start of a COPY.
+     */
+    void validateIfUnused() {
+        unwrapped = true;
+    }
+
+    /** The triggers of the undo and redo log note what a transaction has changed in settings. Null if none has. */
+    @Nullable
+    String statementToRestoreTriggerNotes() throws SQLException {
+        return answer(
+                "select string_agg(format('SET LOCAL %s = %L', name, current_setting(name)), ';') from"
+                        + " unnest(array['nemcon.kept', 'nemcon.left_out', 'nemcon.changed_schema']) name where current_setting(name, true) <> ''");
     }
 
     /** Whether the server refused the command and is still there, so that nothing of the command was done. */
@@ -308,10 +332,8 @@ final class PostgresSession implements Decisions.Work {
     /** Commits. Only in state OPEN: a failed transaction would be rolled back. */
     void commit() throws SQLException {
         limitTime();
-        if (state() != TransactionState.IDLE) {
-            DriverCalls.run(() -> SynchronousCommit.requireAcknowledged(DriverRetry.commitOnce(connection)));
-            requireIdle("COMMIT");
-        }
+        DriverCalls.run(() -> DriverRetry.commitIfOpen(connection));
+        requireIdle("COMMIT");
     }
 
     /** Like {@link #commit()}, after the SQL expression that returns the transaction id was evaluated. */
@@ -366,7 +388,7 @@ final class PostgresSession implements Decisions.Work {
         });
     }
 
-    private void execute(String command) throws SQLException {
+    void execute(String command) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
             statement.execute(command);
@@ -388,6 +410,9 @@ final class PostgresSession implements Decisions.Work {
 
     /** Rolls back and restores the connection's settings, so that it can go back to the pool. */
     void reset() throws SQLException {
+        if (unwrapped && state() == TransactionState.IDLE && networkTimeoutBefore < 0) {
+            ask("select 1");
+        }
         if (state() != TransactionState.IDLE) {
             rollback();
         }

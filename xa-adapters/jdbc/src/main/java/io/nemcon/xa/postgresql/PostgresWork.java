@@ -31,12 +31,17 @@ final class PostgresWork implements WorkListener, ObservedWork {
     /** Of a statement after which the transaction may keep its snapshot, or one that looks for undecided work. */
     private static final List<String> WANTS_ALL = List.of("isolation", "nemcon_settled", "nemcon_locked");
 
+    private static final Pattern RESET_ALL = Pattern.compile("\\breset\\s+all\\b");
+
     /** What the text of a statement suggests. */
-    private record Hints(boolean changesSession, boolean wantsAllCommitted) {
+    private record Hints(boolean changesSession, boolean wantsAllCommitted, boolean resetsAll) {
 
         static Hints of(String sql) {
             String lower = sql.toLowerCase(Locale.ROOT);
-            return new Hints(hasAny(lower, OF_CHANGE) && CHANGE.matcher(sql).find(), hasAny(lower, WANTS_ALL));
+            return new Hints(
+                    hasAny(lower, OF_CHANGE) && CHANGE.matcher(sql).find(),
+                    hasAny(lower, WANTS_ALL),
+                    lower.contains("reset") && RESET_ALL.matcher(lower).find());
         }
     }
 
@@ -56,6 +61,12 @@ final class PostgresWork implements WorkListener, ObservedWork {
 
     private volatile @Nullable SQLException firstFailure;
     private volatile @Nullable SQLException failedCheck;
+
+    /** Whether the transaction was seen aborted, and the application has not rolled back to a savepoint since. */
+    private volatile boolean aborted;
+
+    /** The statement that restores what a running RESET ALL clears; null if there is nothing to restore. */
+    private volatile @Nullable String afterReset;
 
     /** The id of the branch's transaction, once it was needed. */
     private volatile @Nullable String xid;
@@ -89,7 +100,11 @@ final class PostgresWork implements WorkListener, ObservedWork {
 
     @Override
     public void starting(SqlText text) throws SQLException {
+        noteRevival();
         Hints hints = HINTS.get(text.sql());
+        if (hints.resetsAll() && session.state() == TransactionState.OPEN) {
+            afterReset = session.statementToRestoreTriggerNotes();
+        }
         if (hints.changesSession()) {
             changed = true;
         }
@@ -114,6 +129,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     @Override
     public void worked(boolean onlyRead) {
         any = true;
+        aborted = session.state() == TransactionState.FAILED;
         if (!onlyRead) {
             mayHaveWritten = true;
         }
@@ -127,11 +143,28 @@ final class PostgresWork implements WorkListener, ObservedWork {
         if (firstFailure == null) {
             firstFailure = error;
         }
+        noteRevival();
         worked(false);
+    }
+
+    /**
+     * With {@code autosave}, the driver answers an error in an aborted transaction by a rollback to the savepoint of an
+     * earlier statement. The transaction is then open again, without the work of that statement.
+     */
+    private void noteRevival() {
+        if (aborted && endedBy == null && session.state() == TransactionState.OPEN && session.savesAutomatically()) {
+            endedBy = "the driver's autosave has rolled back a statement that had succeeded";
+        }
+    }
+
+    @Override
+    public void unwrapped() {
+        session.validateIfUnused();
     }
 
     @Override
     public @Nullable String endedBy(SqlText text) {
+        restoreAfterReset();
         if (endedBy == null && (isGone() || text.mayEnd() && isAnother())) {
             noteEnd(text.beginning());
         }
@@ -143,6 +176,20 @@ final class PostgresWork implements WorkListener, ObservedWork {
     public boolean losesSession(SQLException error) {
         return ConnectionErrors.isConnectionError(error)
                 && !(error instanceof PSQLException known && known.getServerErrorMessage() != null);
+    }
+
+    private void restoreAfterReset() {
+        String restoring = afterReset;
+        if (restoring != null) {
+            afterReset = null;
+            try {
+                if (session.state() == TransactionState.OPEN) {
+                    session.execute(restoring);
+                }
+            } catch (SQLException broken) {
+                failedCheck = broken;
+            }
+        }
     }
 
     private boolean isGone() {
@@ -223,6 +270,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
         if (!any()) {
             return null;
         }
+        noteRevival();
         if (endedBy == null && isGone()) {
             noteEnd("a statement on the unwrapped driver connection");
         }
@@ -231,7 +279,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
         }
         SQLException unchecked = failedCheck;
         if (unchecked != null) {
-            return "the server did not say whether the transaction is still open: " + PostgresErrors.message(unchecked);
+            return "the state of the transaction could not be checked: " + PostgresErrors.message(unchecked);
         }
         if (session.state() == TransactionState.FAILED) {
             SQLException cause = firstFailure;

@@ -9,6 +9,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -111,6 +113,31 @@ class LookAlikeIT extends PostgresTest {
                 .isTrue();
         assertThat(registrar.resource("orders").decidedToCommit(transactions.begin().gtrid))
                 .isFalse();
+    }
+
+    @Test
+    void commitThatTheDriverWouldRepeatIsReportedAsRolledBack() throws Exception {
+        String quiet = databaseWithout(TRANSACTION_IDS, false) + "&options=-c%20client_min_messages=error";
+        TestPostgres.execute(
+                quiet,
+                "create function fail() returns trigger language plpgsql as $$ begin raise sqlstate '26000'; end $$",
+                "create constraint trigger fail after update on account initially deferred for each row execute function fail()");
+        withdrawTen(open(builder("orders").url(quiet).mode(Mode.LOCAL)));
+
+        assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
+    }
+
+    @Test
+    void workThatAutosaveHasDiscardedIsNotReportedAsCommitted() throws Exception {
+        NemconDataSource orders = open(builder("orders")
+                .url(databaseWithout(TRANSACTION_IDS, false) + "&autosave=always")
+                .mode(Mode.LOCAL));
+        withdrawTen(orders);
+        assertThatThrownBy(() -> execute(orders, "set transaction isolation level serializable"))
+                .isInstanceOf(SQLException.class);
+        assertThatThrownBy(() -> execute(orders, WITHDRAW_TEN)).isInstanceOf(SQLException.class);
+
+        assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
     }
 
     /** Creates a database without these functions. If they are listed, they stay in its catalog and only fail. */

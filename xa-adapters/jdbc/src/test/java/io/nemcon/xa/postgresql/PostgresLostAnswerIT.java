@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.commit.Ended;
@@ -8,8 +9,10 @@ import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestPostgres;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 
 /**
  * Tests a one-phase COMMIT on PostgreSQL that gets no response. The conformance suite has the cases that apply to all
@@ -35,6 +38,23 @@ class PostgresLostAnswerIT extends PostgresTest {
 
             assertThat(result.ended()).isEqualTo(Ended.ROLLED_BACK);
             assertThat(balance(1)).isEqualTo("100");
+            assertPoolIsHealthy(orders);
+        }
+    }
+
+    @Test
+    void connectionThatBreaksAtTheStartOfACopyLeavesThePool() throws Exception {
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
+            NemconDataSource orders = open(builder("orders")
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
+                    .maximumPoolSize(1));
+            transactions.begin();
+            PGConnection driver = orders.getConnection().unwrap(PGConnection.class);
+            proxy.strike("BEGIN", Fault.CUT_BEFORE);
+            assertThatThrownBy(() -> driver.getCopyAPI().copyIn("copy account from stdin"))
+                    .isInstanceOf(SQLException.class);
+            transactions.rollback();
+
             assertPoolIsHealthy(orders);
         }
     }

@@ -11,7 +11,9 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
+import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
+import io.nemcon.xa.undo.Undo;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -161,6 +163,21 @@ class UndoBranchOnPostgresIT extends PostgresUndoTest {
         assertThat(branch.rollback()).isEqualTo(BranchEnd.ROLLED_BACK);
         branch.release();
         assertThat(balance(1)).isEqualTo("100");
+    }
+
+    @Test
+    void resetAllDoesNotHideAWriteToAnUnguardedTable() throws SQLException {
+        TestPostgres.execute(url, "create table unguarded (id int primary key)");
+        Undo.in(url, null, null).install("account");
+        NemconDataSource orders = open("orders");
+        Transaction transaction = withdrawTen(orders);
+        execute(orders, "insert into unguarded values (1)");
+        execute(orders, "reset all");
+        Branch branch = endWorkAndGetBranch(transaction);
+
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
+        branch.release();
+        assertThat(queryValue("select count(*) from unguarded")).isEqualTo("0");
     }
 
     @Test
