@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GeneratedTransactionsIT {
     private static final String SETUPS = System.getProperty("nemcon.setups", "");
-    private static final int SAMPLE_SERIES_LENGTH = 130;
+    private static final int SAMPLE_SERIES_LENGTH = 160;
     private static final int SERIES_LENGTH = Math.min(200, Integer.getInteger("nemcon.seriesLength", 200));
 
     /** A series spends much of its time waiting for lock timeouts, disks and recovery. */
@@ -32,7 +32,7 @@ class GeneratedTransactionsIT {
     private static final List<String> SAMPLE = List.of(
             "mysql/local/druid/list/writable-failover/no-url/auto-commit",
             "mysql/local/url/single/reconnect",
-            "mysql/local/hikari/single/local-state/no-url",
+            "mysql/local/hikari/single/local-state/no-url/no-auto-commit",
             "mysql/two-phase/druid/single/reconnect/url",
             "mysql/two-phase/agroal/wrapped/multi-queries/no-url",
             "mysql/undo/hikari/single/local-state/url/no-auto-commit",

@@ -30,17 +30,16 @@ final class Sweep {
         return plans;
     }
 
-    /** Ordinary work must not survive a veto, and other work must not lose an earlier write. */
+    /** No step may survive a veto, or change what becomes of an earlier write. */
     private static List<Plan> eachStep(Setup setup) {
         List<Plan> plans = new ArrayList<>();
         for (Step step : Step.possibleIn(setup)) {
-            if (step.isOrdinaryIn(setup)) {
-                plans.add(Plan.of(Plan.Ending.VETOED, step));
-            } else {
-                COMMITS.forEach(ending -> plans.add(Plan.of(ending, Step.INSERT, step)));
-                plans.add(Plan.of(Plan.Ending.VETOED, Step.INSERT, step));
-                plans.add(Plan.of(Plan.Ending.WITH_WRITER, Step.INSERT, step, Step.INSERT));
-            }
+            COMMITS.forEach(ending -> plans.add(Plan.of(ending, Step.INSERT, step)));
+            plans.add(Plan.of(Plan.Ending.VETOED, Step.INSERT, step));
+            plans.add(
+                    step.isOrdinaryIn(setup)
+                            ? Plan.of(Plan.Ending.VETOED, step)
+                            : Plan.of(Plan.Ending.WITH_WRITER, Step.INSERT, step, Step.INSERT));
         }
         return plans;
     }
