@@ -118,6 +118,10 @@ public class CommitRules {
         return REFUSALS.matcher(String.valueOf(error.getSQLState())).matches();
     }
 
+    protected void rollback(Connection connection) throws SQLException {
+        connection.rollback();
+    }
+
     /** Commits, and throws unless the work is committed. The connection has no earlier warnings. */
     protected void commit(Connection connection) throws SQLException {
         connection.commit();

@@ -202,7 +202,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         limitAnswers();
         work.marker().rollBackTo();
         DriverCalls.run(() -> {
-            connection.rollback();
+            work.rules().rollback(connection);
             if (decisionFailed && hasDecided()) {
                 throw new SQLException("the branch is committed, although its commit reported an error");
             }
@@ -213,7 +213,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(decision.selectOutcomeSql())) {
             boolean decided = row.next() && DecisionTable.isCommitted(row.getString(1));
-            connection.rollback();
+            work.rules().rollback(connection);
             return decided;
         }
     }

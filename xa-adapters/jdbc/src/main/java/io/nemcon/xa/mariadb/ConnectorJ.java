@@ -45,4 +45,19 @@ final class ConnectorJ {
         return new DriverSession.Status(
                 own.getId(), own.getSession().getServerSession().inTransactionOnServer());
     }
+
+    /**
+     * With {@code useLocalTransactionState} the driver skips a commit or rollback unless its in-transaction flag is set,
+     * which a ping clears. Returns whether it would do so now.
+     */
+    static boolean wouldSkipEnd(Connection pooled) throws SQLException {
+        if (!ACCESSIBLE || !pooled.isWrapperFor(JdbcConnection.class)) {
+            return false;
+        }
+        JdbcConnection own = pooled.unwrap(JdbcConnection.class);
+        return own.getPropertySet()
+                        .getBooleanProperty("useLocalTransactionState")
+                        .getValue()
+                && !own.getSession().getServerSession().inTransactionOnServer();
+    }
 }

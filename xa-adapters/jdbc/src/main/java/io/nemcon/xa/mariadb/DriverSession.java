@@ -8,7 +8,7 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
 
 /**
  * What the driver knows about the session behind a branch's connection. It is read anew through the wrappers each time,
- * because they may replace the driver's connection. Sends nothing. Immutable.
+ * because they may replace the driver's connection. Reading it sends nothing. Immutable.
  */
 final class DriverSession {
 
@@ -60,5 +60,17 @@ final class DriverSession {
                     "the driver is no longer connected to session " + id + ", which did the work", "08003");
         }
         return now;
+    }
+
+    /** Has the server send its status again. Connector/J may refuse DO on a read-only connection. */
+    static void refreshStatus(Connection connection) throws SQLException {
+        Queries.text(connection, "SELECT 1");
+    }
+
+    /** Makes sure that the driver sends the next commit or rollback if a transaction is open. */
+    static void beforeEnd(Connection connection) throws SQLException {
+        if (statusOf(connection) != null && ConnectorJ.wouldSkipEnd(connection)) {
+            refreshStatus(connection);
+        }
     }
 }

@@ -53,6 +53,18 @@ final class InnoDbCommitRules extends CommitRules {
     }
 
     @Override
+    protected void commit(Connection connection) throws SQLException {
+        DriverSession.beforeEnd(connection);
+        connection.commit();
+    }
+
+    @Override
+    protected void rollback(Connection connection) throws SQLException {
+        DriverSession.beforeEnd(connection);
+        connection.rollback();
+    }
+
+    @Override
     protected long countRollbacks(Connection connection) throws SQLException {
         String count = show(connection, "SESSION STATUS LIKE 'Handler_rollback'");
         return count == null ? NOT_COUNTED : Long.parseLong(count);

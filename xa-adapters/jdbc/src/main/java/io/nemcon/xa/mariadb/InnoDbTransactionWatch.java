@@ -53,9 +53,7 @@ final class InnoDbTransactionWatch implements TransactionWatch {
         if (session == null) {
             return Effect.UNKNOWN;
         }
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SELECT 1"); // Connector/J refuses DO on a read-only connection.
-        }
+        DriverSession.refreshStatus(connection);
         boolean open = session.requireSame().inTransaction();
         if (error instanceof BatchUpdateException batch) {
             return effectOfBatch(batch, open);

@@ -345,6 +345,21 @@ class LocalLostWorkIT {
         }
 
         @Test
+        void aValidationDoesNotMakeTheDriverSkipTheRollbackOrTheCommit() throws SQLException {
+            url += "&useLocalSessionState=true&useLocalTransactionState=true";
+            NemconDataSource tuned = open("tuned");
+            for (Runnable end : List.<Runnable>of(transactions::rollback, transactions::commitOnePhase)) {
+                withdrawTen(tuned);
+                try (Connection connection = tuned.getConnection()) {
+                    assertThat(connection.isValid(5)).isTrue();
+                }
+                end.run();
+            }
+
+            assertThat(balance()).isEqualTo(90);
+        }
+
+        @Test
         void aReaderEndsEarlyIfTheServerRefusesItsWrites() throws SQLException {
             Branch branch = endWorkAndGetBranch(readInReadOnlyMode());
 
