@@ -28,7 +28,7 @@ final class TransactionMarker {
 
     private final Connection connection;
     private final CommitRules rules;
-    private final boolean beforeWrites;
+    private final TransactionWatch watch;
 
     private volatile boolean wanted;
     private volatile boolean isSet;
@@ -61,9 +61,8 @@ final class TransactionMarker {
     private volatile @Nullable String failedCheck;
     private volatile boolean missing;
 
-    /** @param beforeWrites see {@link TransactionWatch#needsSavepointForWrites} */
-    TransactionMarker(Connection connection, CommitRules rules, boolean beforeWrites) {
-        this.beforeWrites = beforeWrites;
+    TransactionMarker(Connection connection, CommitRules rules, TransactionWatch watch) {
+        this.watch = watch;
         this.connection = connection;
         this.rules = rules;
     }
@@ -90,7 +89,7 @@ final class TransactionMarker {
 
     /** SET TRANSACTION has to come before any savepoint. */
     private boolean needsSavepoint(String firstWord, String sql) {
-        return beforeWrites && !firstWord.equals("set") && !PlainReads.onlyReads(sql);
+        return watch.needsSavepointForWrites() && !firstWord.equals("set") && !PlainReads.onlyReads(sql);
     }
 
     private static SQLException undetectable(String firstWord) {
@@ -182,7 +181,9 @@ final class TransactionMarker {
             }
             isSet = false;
         } catch (SQLException e) {
-            if (wasCommitted(e)) {
+            if (watch.losesSession(e)) {
+                failed(false);
+            } else if (wasCommitted(e)) {
                 committedBy = describeSuspect();
                 isSet = false;
                 return;

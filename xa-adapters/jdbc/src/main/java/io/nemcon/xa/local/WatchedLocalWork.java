@@ -36,7 +36,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     WatchedLocalWork(Connection connection, CommitRules rules) throws SQLException {
         this.rules = rules;
         this.watch = rules.watch(connection);
-        this.marker = new TransactionMarker(connection, rules, watch.needsSavepointForWrites());
+        this.marker = new TransactionMarker(connection, rules, watch);
     }
 
     CommitRules rules() {
