@@ -274,7 +274,7 @@ public class DecisionTable {
 
     protected List<String> createTableSql() {
         return List.of("CREATE TABLE " + name
-                + " (gtrid VARCHAR(56) NOT NULL PRIMARY KEY, outcome CHAR(1) NOT NULL, decided_at NUMERIC(19)"
+                + " (gtrid VARCHAR(56) NOT NULL PRIMARY KEY, outcome CHAR(1) NOT NULL, decided_at NUMERIC(18)"
                 + " NOT NULL, " + detailsColumnDefinition() + ")");
     }
 
