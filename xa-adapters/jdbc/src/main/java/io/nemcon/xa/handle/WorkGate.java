@@ -177,6 +177,15 @@ public final class WorkGate {
         return session.isLost();
     }
 
+    /** Whether the application's side of the connection is closed. A pool may do that and leave the driver's open. */
+    public boolean isConnectionClosed() {
+        try {
+            return connection.isClosed();
+        } catch (SQLException broken) {
+            return true;
+        }
+    }
+
     /** Notes the error of a call on the connection that runs no statement of the application. */
     public void onDriverError(SQLException error) {
         session.onError(error);

@@ -91,6 +91,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Makes sure that the transaction to be committed is still the one that did the work. */
     @Override
     public Optional<String> obstacle() {
+        if (gate.isConnectionClosed()) {
+            return Optional.of("its connection was lost: the pool has closed it, or has taken it back");
+        }
         if (work.trouble() == null) {
             limitAnswers();
             work.verify();
@@ -199,6 +202,11 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Rolls back, then looks for the decision's row: an error of the commit proves nothing. */
     @Override
     public void rollback() throws SQLException {
+        if (gate.isConnectionClosed()) {
+            // A rollback could silently undo another borrower's work, and some drivers refuse a close in a transaction.
+            DriverCalls.run(() -> connection.abort(HERE));
+            throw new SQLException("the pool has closed the connection, or has taken it back", "08003");
+        }
         limitAnswers();
         work.marker().rollBackTo();
         DriverCalls.run(() -> {

@@ -19,6 +19,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
@@ -158,6 +159,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     @Override
     public void configure(HikariConfig pool) {
         pool.setAutoCommit(false);
+        pool.setExceptionOverride(new KeepOnUnsupported());
         PrimaryDataSource.configure(pool, settings);
     }
 

@@ -1,7 +1,6 @@
 package io.nemcon.xa.mariadb;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
@@ -15,6 +14,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
@@ -82,16 +82,6 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
             OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
         }
         pool.setExceptionOverride(new KeepOnUnsupported());
-    }
-
-    /** Keeps a connection that answered "feature not supported", which the pool would take for broken. */
-    private static final class KeepOnUnsupported implements SQLExceptionOverride {
-        @java.lang.Override
-        public SQLExceptionOverride.Override adjudicate(SQLException error) {
-            return "0A000".equals(error.getSQLState())
-                    ? SQLExceptionOverride.Override.DO_NOT_EVICT
-                    : SQLExceptionOverride.Override.CONTINUE_EVICT;
-        }
     }
 
     @Override
