@@ -45,7 +45,7 @@ public final class DatabaseResourceAdapter implements ResourceAdapter {
             throw new IllegalArgumentException("no database adapter on the class path supports " + address.place());
         }
         try {
-            return Recoveries.of(adapter, settings, Databases.open(adapter, settings));
+            return Databases.recoverable(Databases.open(adapter, settings));
         } catch (SQLException unfit) {
             throw new ResourceUnreachableException("resource " + address.name() + " at " + address.place(), unfit);
         }

@@ -1,6 +1,9 @@
 package io.nemcon.xa;
 
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.xa.local.LocalDatabase;
+import io.nemcon.xa.recovery.AllModesRecovery;
+import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
@@ -32,5 +35,11 @@ final class Databases {
         return adapter != null && (settings.mode() != Mode.LOCAL || adapter.knowsLocalMode(settings))
                 ? adapter.open(settings)
                 : LocalDatabase.open(settings);
+    }
+
+    /** Returns the database as a resource for an agent, which finishes the branches of every mode there. */
+    static RecoverableResource recoverable(AdaptedDatabase database) {
+        RecoverableResource configured = database.recoverable();
+        return configured instanceof ModeRecovery ofOneMode ? new AllModesRecovery(ofOneMode) : configured;
     }
 }

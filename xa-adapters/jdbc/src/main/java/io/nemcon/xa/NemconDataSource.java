@@ -208,7 +208,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     /** Returns the database as a resource for an agent; a new one each time. */
     RecoverableResource recoverable() {
-        return Recoveries.of(access.adapter(), access.settings(), database);
+        return Databases.recoverable(database);
     }
 
     /** Returns the pool, whose connections take part in no transaction. */

@@ -1,7 +1,9 @@
 package io.nemcon.xa.decision;
 
 import io.nemcon.agent.internal.DriverConnections;
+import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.spi.ServerLists;
 import io.nemcon.xa.spi.SharedSession;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -64,10 +66,18 @@ public final class SharedConnection {
         }
     }
 
-    /** PostgreSQL reports a read-only server with the standard SQLState, and MySQL and MariaDB with an error code. */
-    private static boolean isReadOnlyServer(SQLException error) {
-        return "25006".equals(error.getSQLState())
-                || ("HY000".equals(error.getSQLState()) && error.getErrorCode() == 1290);
+    /** A server that does not use the standard SQLState for that is asked by its adapter. */
+    private boolean isReadOnlyServer(SQLException error) {
+        Connection open = connection;
+        try {
+            return "25006".equals(error.getSQLState())
+                    || (open != null
+                            && Adapters.forUrl(String.valueOf(open.getMetaData().getURL()))
+                                    instanceof ServerLists servers
+                            && servers.isReadOnly(open));
+        } catch (SQLException broken) {
+            return false; // The next task finds that out.
+        }
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.nemcon.xa.failover;
 
 import com.zaxxer.hikari.HikariConfig;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.ServerLists;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +25,7 @@ public final class PrimaryDataSource implements DataSource {
 
     /** Tells a pool how to connect: by its URL, or through this class if the URL lists several servers. */
     public static void configure(HikariConfig pool, AdapterSettings settings) {
-        if (ServerList.split(settings.url()).size() > 1) {
+        if (ServerLists.of(settings.url()) != null) {
             pool.setDataSource(new PrimaryDataSource(settings));
         } else {
             pool.setJdbcUrl(settings.url());

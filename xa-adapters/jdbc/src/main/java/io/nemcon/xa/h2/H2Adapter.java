@@ -8,6 +8,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.ScheduleDialect;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.Connection;
@@ -15,7 +16,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 
 /** Adapter for H2: embedded, in memory or as a server. */
-public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, LocalDialect {
+public final class H2Adapter implements DatabaseAdapter, ScheduleDialect.Provider, RedoDialect.Provider, LocalDialect {
 
     @Override
     public boolean accepts(String url) {
@@ -75,5 +76,15 @@ public final class H2Adapter implements DatabaseAdapter, RedoDialect.Provider, L
                         + " its process may lose a commit decision that the other databases have already applied."
                 : "";
         return (writeDelayWarning + " " + H2Database.describeNetworkLimitations(url)).strip();
+    }
+
+    /** Its own undo log refuses a transaction that has written a table without guards. */
+    @Override
+    public ScheduleDialect scheduleDialect() {
+        return new ScheduleDialect(
+                "CREATE TABLE IF NOT EXISTS scheduled_once (name VARCHAR(100) PRIMARY KEY, last_due BIGINT NOT NULL)",
+                "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)",
+                null,
+                null);
     }
 }

@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.mariadb.undo.ServerKind;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.vendor.WitnessRows;

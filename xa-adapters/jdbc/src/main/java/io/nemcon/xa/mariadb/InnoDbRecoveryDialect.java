@@ -6,7 +6,6 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.recovery.RecoveryDialect;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.UndoRecovery;

@@ -2,7 +2,6 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
-import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.local.CommitRules;
@@ -11,22 +10,30 @@ import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.undo.BranchNumbers;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.ScheduleDialect;
+import io.nemcon.xa.spi.ServerLists;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Adapter for MariaDB. The adapter for MySQL chooses a driver, and leaves the rest to this one. */
 public final class MariaDbAdapter
-        implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat, FailoverDialect.Provider {
+        implements DatabaseAdapter,
+                ScheduleDialect.Provider,
+                ServerLists,
+                RedoDialect.Provider,
+                LocalDialect,
+                ScriptFormat,
+                FailoverDialect.Provider {
 
     @Override
     public boolean accepts(String url) {
@@ -103,5 +110,28 @@ public final class MariaDbAdapter
     @Override
     public SnapshotMarkers snapshotMarkers(SharedConnection connection) {
         return new SnapshotCounter(connection);
+    }
+
+    @Override
+    public List<String> split(String url) {
+        return ServerList.split(url);
+    }
+
+    @Override
+    public boolean isReadOnly(Connection connection) throws SQLException {
+        return ServerList.isReadOnly(connection);
+    }
+
+    /** The time does not go through the session's zone, in which one hour of the year is ambiguous. */
+    @Override
+    public ScheduleDialect scheduleDialect() {
+        return new ScheduleDialect(
+                "CREATE TABLE IF NOT EXISTS scheduled_once (name VARCHAR(100) CHARACTER SET ascii COLLATE ascii_bin"
+                        + " PRIMARY KEY, last_due BIGINT NOT NULL) ENGINE=InnoDB",
+                "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000",
+                "SELECT 1 FROM DUAL WHERE @nemcon_capture IS NOT NULL AND NOT EXISTS (SELECT 1 FROM"
+                        + " information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"
+                        + " AND TABLE_NAME = 'nemcon_settled_scheduled_once')",
+                null);
     }
 }

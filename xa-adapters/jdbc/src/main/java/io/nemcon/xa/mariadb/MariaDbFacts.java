@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
-import io.nemcon.xa.socket.ServerList;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;

@@ -7,7 +7,6 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
-import io.nemcon.xa.decision.SnapshotCounter;
 import io.nemcon.xa.mariadb.undo.GuardWaits;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -88,22 +87,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
      */
     @Override
     public List<Listed> prepared() throws SQLException {
-        List<Listed> found = new ArrayList<>();
-        boolean mySql = isMySql();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(mySql ? "XA RECOVER CONVERT XID" : "XA RECOVER FORMAT='SQL'")) {
-            while (rows.next()) {
-                String data = rows.getString(4);
-                found.add(
-                        mySql
-                                ? MySqlXids.listed(rows.getInt(1), rows.getInt(2), data)
-                                : new Listed(
-                                        MariaDbXid.listed(rows.getInt(1), rows.getInt(2), rows.getInt(3), data),
-                                        data,
-                                        0));
-            }
-        }
-        return found;
+        return XaRecover.list(connection);
     }
 
     boolean isPrepared(BranchId branch) throws SQLException {

@@ -1,6 +1,5 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.xa.socket.ServerList;
 import java.sql.Connection;
 import java.sql.SQLException;
 

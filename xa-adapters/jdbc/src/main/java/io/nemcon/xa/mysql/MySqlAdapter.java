@@ -11,6 +11,7 @@ import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.mariadb.MariaDbAdapter;
 import io.nemcon.xa.mariadb.MySqlDecisionTable;
+import io.nemcon.xa.mariadb.ServerList;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.pool.Reflection;
 import io.nemcon.xa.redo.RedoDialect;
@@ -19,6 +20,8 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.ScheduleDialect;
+import io.nemcon.xa.spi.ServerLists;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
@@ -31,7 +34,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Adapter for MySQL 8.0.30 and later. */
 public final class MySqlAdapter
-        implements DatabaseAdapter, RedoDialect.Provider, LocalDialect, ScriptFormat, FailoverDialect.Provider {
+        implements DatabaseAdapter,
+                ScheduleDialect.Provider,
+                ServerLists,
+                RedoDialect.Provider,
+                LocalDialect,
+                ScriptFormat,
+                FailoverDialect.Provider {
 
     /** The property that makes undo mode use Connector/J although MariaDB's driver is on the class path. */
     public static final String USE_CONNECTOR_J = "nemcon.useConnectorJ";
@@ -187,5 +196,20 @@ public final class MySqlAdapter
     @Override
     public SnapshotMarkers snapshotMarkers(SharedConnection connection) {
         return shared.snapshotMarkers(connection);
+    }
+
+    @Override
+    public List<String> split(String url) {
+        return ServerList.split(url);
+    }
+
+    @Override
+    public boolean isReadOnly(Connection connection) throws SQLException {
+        return ServerList.isReadOnly(connection);
+    }
+
+    @Override
+    public ScheduleDialect scheduleDialect() {
+        return shared.scheduleDialect();
     }
 }

@@ -1,6 +1,6 @@
 package io.nemcon.xa.mysql;
 
-import io.nemcon.xa.socket.ServerList;
+import io.nemcon.xa.mariadb.ServerList;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.local.CommitRules;
+import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -7,14 +10,16 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.ScheduleDialect;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
+import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
 public final class PostgresAdapter
-        implements DatabaseAdapter, RedoDialect.Provider, PostgresLocalDialect, ScriptFormat {
+        implements DatabaseAdapter, ScheduleDialect.Provider, RedoDialect.Provider, LocalDialect, ScriptFormat {
 
     @Override
     public boolean accepts(String url) {
@@ -72,5 +77,33 @@ public final class PostgresAdapter
     @Override
     public RedoDialect redoDialect() {
         return new PostgresRedo();
+    }
+
+    @Override
+    public ScheduleDialect scheduleDialect() {
+        return new ScheduleDialect(
+                "CREATE TABLE IF NOT EXISTS scheduled_once (name VARCHAR(100) PRIMARY KEY, last_due BIGINT NOT NULL)",
+                "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM clock_timestamp()) * 1000) AS BIGINT)",
+                "SELECT 1 WHERE current_setting('nemcon.capture', true) = 'on' AND NOT EXISTS (SELECT FROM"
+                        + " pg_catalog.pg_class v JOIN pg_catalog.pg_namespace s ON s.oid = v.relnamespace"
+                        + " WHERE s.nspname = 'nemcon_settled' AND v.relname = 'scheduled_once')",
+                "SELECT 1 FROM pg_catalog.pg_publication WHERE puballtables");
+    }
+
+    // ---- local mode over plain JDBC, for a server that lacks functions or a wrapper that hides the driver
+
+    @Override
+    public String productName() {
+        return "PostgreSQL";
+    }
+
+    @Override
+    public DecisionTable decisionTable(Connection connection) {
+        return PostgresDecisionTable.overPlainJdbc();
+    }
+
+    @Override
+    public CommitRules commitRules(Connection connection) throws SQLException {
+        return new PostgresCommitRules(connection);
     }
 }

@@ -2,12 +2,10 @@ package io.nemcon.xa.spi;
 
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.core.text.Durations;
-import io.nemcon.xa.socket.ServerList;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
-import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,15 +39,15 @@ public final class Connecting {
     }
 
     /**
-     * Connects. If the URL lists several MySQL or MariaDB servers, the connection leads to the first writable one.
+     * Connects. If the URL lists {@linkplain ServerLists several servers}, the connection leads to the first writable one.
      *
      * @throws SQLException the driver's own, with the passwords of the URL masked
      */
     public static Connection connect(String url, Properties properties) throws SQLException {
-        List<String> servers = ServerList.split(url);
-        return servers.size() == 1
+        ServerLists lists = ServerLists.of(url);
+        return lists == null
                 ? connectTo(url, properties)
-                : PrimarySearch.connect(servers, server -> connectTo(server, properties));
+                : PrimarySearch.connect(lists, url, server -> connectTo(server, properties));
     }
 
     private static Connection connectTo(String url, Properties properties) throws SQLException {

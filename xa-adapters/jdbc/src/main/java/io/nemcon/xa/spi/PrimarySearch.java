@@ -1,6 +1,5 @@
 package io.nemcon.xa.spi;
 
-import io.nemcon.xa.socket.ServerList;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -13,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the first writable server of a {@link ServerList}. All servers are tried at once, so that one which does
+ * Connects to the first writable server of a list. All servers are tried at once, so that one which does
  * not answer delays the others by a second at most. Used once, by one thread.
  */
 final class PrimarySearch {
@@ -41,9 +40,9 @@ final class PrimarySearch {
      *
      * @throws SQLException the first server's error if none answers
      */
-    static Connection connect(List<String> urls, Opener opener) throws SQLException {
-        PrimarySearch search =
-                new PrimarySearch(urls.stream().map(url -> start(url, opener)).toList());
+    static Connection connect(ServerLists lists, String list, Opener opener) throws SQLException {
+        PrimarySearch search = new PrimarySearch(
+                lists.split(list).stream().map(url -> start(lists, url, opener)).toList());
         Reached chosen = search.await();
         for (CompletableFuture<Reached> attempt : search.attempts) {
             var unused = attempt.thenAccept(reached -> {
@@ -58,13 +57,13 @@ final class PrimarySearch {
         return chosen.connection();
     }
 
-    private static CompletableFuture<Reached> start(String url, Opener opener) {
+    private static CompletableFuture<Reached> start(ServerLists lists, String url, Opener opener) {
         CompletableFuture<Reached> attempt = new CompletableFuture<>();
         Connecting.inBackground(() -> {
             Connection connection = null;
             try {
                 connection = opener.open(url);
-                attempt.complete(new Reached(connection, ServerList.isReadOnly(connection)));
+                attempt.complete(new Reached(connection, lists.isReadOnly(connection)));
             } catch (SQLException | RuntimeException e) {
                 Connecting.close(connection);
                 attempt.completeExceptionally(e);

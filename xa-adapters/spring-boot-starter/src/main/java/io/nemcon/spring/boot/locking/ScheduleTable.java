@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.locking;
 
 import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.xa.spi.ScheduleDialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -53,14 +54,14 @@ final class ScheduleTable {
     }
 
     private static void create(Connection connection, ScheduleDialect dialect) throws SQLException {
-        String remedy = "; an administrator has to run " + dialect.create
+        String remedy = "; an administrator has to run " + dialect.create()
                 + ", and grant SELECT, INSERT and UPDATE on it to the application's user";
-        if (hasRow(connection, dialect.published)) {
+        if (hasRow(connection, dialect.published())) {
             throw new SQLException("scheduled_once is not created, because a publication of all tables would send it"
                     + " to subscribers that lack it" + remedy);
         }
         try (Statement statement = connection.createStatement()) {
-            statement.execute(dialect.create);
+            statement.execute(dialect.create());
         } catch (SQLException failed) {
             if (!isReadable(connection)) { // otherwise another instance has created it at the same time
                 throw new SQLException(
@@ -108,7 +109,7 @@ final class ScheduleTable {
 
     private Instant now(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(dialect.now)) {
+                ResultSet row = statement.executeQuery(dialect.now())) {
             row.next();
             return Instant.ofEpochMilli(row.getLong(1));
         }
@@ -144,7 +145,7 @@ final class ScheduleTable {
         if (connection.getAutoCommit()) {
             throw notEnlisted();
         }
-        if (hasRow(connection, dialect.unguarded)) {
+        if (hasRow(connection, dialect.unguarded())) {
             throw new SQLException("the database is in undo mode, but scheduled_once has no undo log, so a run that"
                     + " rolls back would count as done; add the table to undo-tables, or run nemcon undo install"
                     + " --tables scheduled_once");

@@ -1,6 +1,7 @@
-package io.nemcon.xa.decision;
+package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.internal.DriverConnections;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,7 +12,7 @@ import java.sql.Statement;
  * Snapshot markers of MySQL and MariaDB: the values of a counter in a table with one row. The table is created when the
  * first marker needs it. Thread-safe.
  */
-public final class SnapshotCounter implements SnapshotMarkers {
+final class SnapshotCounter implements SnapshotMarkers {
 
     private static final String SQLSTATE_NO_SUCH_TABLE = "42S02";
 

@@ -1,4 +1,4 @@
-package io.nemcon.xa.socket;
+package io.nemcon.xa.mariadb;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
