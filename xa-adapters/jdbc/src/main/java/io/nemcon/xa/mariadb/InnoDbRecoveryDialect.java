@@ -138,20 +138,6 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
         return ServerKind.isMySql(connection) ? new MySqlGtids() : new MariaDbGtids();
     }
 
-    /** MariaDB's markers are times. That of a prepared branch is not committed, although the branch may be decided. */
-    @Override
-    public long highestMarkerNumber(AdapterSettings settings, Connection connection) throws SQLException {
-        if (ServerKind.isMySql(connection) || tables(Mode.TWO_PHASE, settings, connection) == Tables.MISSING) {
-            return 0;
-        }
-        String query = markers(settings, connection).newestVote();
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
-        }
-        String newest = Queries.text(connection, query);
-        return newest == null ? 0 : Long.parseLong(newest);
-    }
-
     /** Drivers call the database a catalog or a schema, depending on their options. */
     private static WitnessTable markers(AdapterSettings settings, Connection connection) throws SQLException {
         String schema = connection.getSchema();

@@ -162,12 +162,6 @@ final class WitnessTable {
         return "SELECT 1 FROM " + table + " WHERE prepared_at = " + preparedAt + " LIMIT 1";
     }
 
-    /** Reads the highest {@code prepared_at} of the branches that have voted, including the purged ones. */
-    String newestVote() {
-        return "SELECT prepared_at FROM " + table + " WHERE one_phase = " + CommitKind.TWO_PHASES.stored()
-                + " AND branch <> " + NUMBER_KEY + " ORDER BY prepared_at DESC LIMIT 1";
-    }
-
     /** Finds a purge watermark, of any group and resource, that has reached this {@code prepared_at}. */
     String findPurge(long preparedAt) {
         return "SELECT 1 FROM " + table + " WHERE prepared_at >= " + preparedAt + " AND SUBSTRING(branch, 9, 20) = X'"

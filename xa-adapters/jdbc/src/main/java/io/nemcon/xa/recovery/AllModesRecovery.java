@@ -172,10 +172,9 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
         return configured.mayBeSetBack();
     }
 
-    /** The coordinator keeps one high-water mark, which the commit markers of every mode raise. */
     @Override
     public long position() throws ResourceUnreachableException {
-        return Math.max(configured.position(), others.highestMarkerNumber() + 1);
+        return configured.position();
     }
 
     @Override

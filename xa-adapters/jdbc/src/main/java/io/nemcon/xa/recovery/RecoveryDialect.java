@@ -57,14 +57,6 @@ public interface RecoveryDialect {
         return null;
     }
 
-    /**
-     * Returns the highest number in a commit marker of two-phase mode, if those numbers are unrelated to the undo log's;
-     * otherwise 0.
-     */
-    default long highestMarkerNumber(AdapterSettings settings, Connection connection) throws SQLException {
-        return 0;
-    }
-
     /** Returns null for an unknown database. */
     static @Nullable RecoveryDialect of(Connection connection) throws SQLException {
         for (RecoveryDialect dialect :

@@ -93,14 +93,6 @@ final class SecondaryModes implements OtherModes {
         return all;
     }
 
-    /** See {@link RecoveryDialect#highestMarkerNumber}. */
-    long highestMarkerNumber() throws ResourceUnreachableException {
-        RecoveryDialect known = configured.mode() == Mode.UNDO ? dialect() : null;
-        return known == null
-                ? 0
-                : configured.withConnection(connection -> known.highestMarkerNumber(configured.settings(), connection));
-    }
-
     private boolean isWanted(BranchId branch) {
         return branch.resourceHash() == configured.name().hash()
                 && (group == null || branch.gtrid().group().equals(group));

@@ -227,6 +227,8 @@ class AllModesRecoveryIT {
         try (Nemcon nemcon = openLedger();
                 NemconDataSource source = open(transactions, mode)) {
             AgentPort port = nemcon.agentPort();
+            // Commit markers raise the high-water mark only of a registered resource.
+            port.request(new SessionCommand.RegisterAgent(NAME, 0)).get();
             GroupId group = ((Answer.Status) port.query(new Query.Status()).get()).group();
             for (int account = 0; account < ACCOUNTS; account++) {
                 Gtrid gtrid = new Gtrid(group, 1, port.session(), account + 1L);
