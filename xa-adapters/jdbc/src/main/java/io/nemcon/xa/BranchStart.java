@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
@@ -44,7 +45,7 @@ final class BranchStart {
         try {
             connection.setReadOnly(true);
         } catch (SQLException refused) {
-            if (connection.isClosed()) {
+            if (connection.isClosed() || ConnectionErrors.isConnectionError(refused)) {
                 throw refused;
             }
         }

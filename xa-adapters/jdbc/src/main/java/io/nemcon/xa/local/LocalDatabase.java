@@ -58,6 +58,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
 
     private final String limits;
     private final Decisions decisions;
+    private final UncheckedCommits unchecked;
 
     private LocalDatabase(
             AdapterSettings settings,
@@ -82,6 +83,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
         this.connection = connection;
         this.table = table;
         this.rules = rules;
+        this.unchecked = new UncheckedCommits(settings.name());
         this.decisions = new Decisions(settings, table, connection, true);
     }
 
@@ -191,6 +193,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                                 work,
                                 this.connection,
                                 decisions.newDecision(id.gtrid()),
+                                unchecked,
                                 session))
                 .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
     }

@@ -140,9 +140,14 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
     }
 
+    /** Returns the first error that the work is not proven to have survived. */
+    Optional<SQLException> uncheckedError() {
+        return Optional.ofNullable(unproven);
+    }
+
     /** Returns why the commit of this work must not decide for other databases, if it must not. */
     Optional<String> decisionRefusal() {
-        return Optional.ofNullable(unproven)
+        return uncheckedError()
                 .map(
                         error -> "a statement failed (" + error.getMessage()
                                 + "), and the database cannot prove that it has kept the earlier work; to go on after such an"

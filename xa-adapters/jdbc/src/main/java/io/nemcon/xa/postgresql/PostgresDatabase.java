@@ -1,7 +1,6 @@
 package io.nemcon.xa.postgresql;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -21,6 +20,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
@@ -217,16 +217,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         String run = PostgresTimelines.ask(connection, "select " + Pooler.RUN, 1)[0];
         connection.setNetworkTimeout(null, before); // after an exception the connection leaves the pool
         return !String.valueOf(run).equals(timelines.runOf(connection));
-    }
-
-    /** Keeps a connection that answered "feature not supported", which the pool would take for broken. */
-    private static final class KeepOnUnsupported implements SQLExceptionOverride {
-        @java.lang.Override
-        public SQLExceptionOverride.Override adjudicate(SQLException error) {
-            return PostgresErrors.is(error, "0A000")
-                    ? SQLExceptionOverride.Override.DO_NOT_EVICT
-                    : SQLExceptionOverride.Override.CONTINUE_EVICT;
-        }
     }
 
     @Override

@@ -11,6 +11,9 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** In local mode, only the transaction that did the work commits, and the caller is told what became of it. */
 class LocalLostWorkIT {
@@ -149,6 +153,25 @@ class LocalLostWorkIT {
             }
 
             assertThat(decide(transaction)).isEqualTo(Ended.ROLLED_BACK);
+        }
+
+        @Test
+        void aCommitAfterAnErrorWhoseEffectIsUnknownIsReportedOnce() throws SQLException {
+            Logger logger = (Logger) LoggerFactory.getLogger(UncheckedCommits.class);
+            ListAppender<ILoggingEvent> warnings = new ListAppender<>();
+            warnings.start();
+            logger.addAppender(warnings);
+            try {
+                for (int i = 0; i < 2; i++) {
+                    withdrawTen(orders);
+                    failBatch();
+                    assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.COMMITTED);
+                }
+            } finally {
+                logger.detachAppender(warnings);
+            }
+
+            assertThat(warnings.list).singleElement().asString().contains("WARN", "setSavepoint()");
         }
 
         @Test
