@@ -11,6 +11,7 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -160,6 +161,7 @@ class LocalLostWorkIT {
             Logger logger = (Logger) LoggerFactory.getLogger(UncheckedCommits.class);
             ListAppender<ILoggingEvent> warnings = new ListAppender<>();
             warnings.start();
+            logger.setLevel(Level.WARN);
             logger.addAppender(warnings);
             try {
                 for (int i = 0; i < 2; i++) {
@@ -169,6 +171,7 @@ class LocalLostWorkIT {
                 }
             } finally {
                 logger.detachAppender(warnings);
+                logger.setLevel(null);
             }
 
             assertThat(warnings.list).singleElement().asString().contains("WARN", "setSavepoint()");
