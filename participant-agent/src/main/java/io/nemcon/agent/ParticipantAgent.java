@@ -254,4 +254,9 @@ public final class ParticipantAgent implements AutoCloseable {
             }
         }
     }
+
+    /** Returns whether the ledger is embedded in this process, so that no other process shares its resource names. */
+    public boolean hasEmbeddedLedger() {
+        return port.isEmbedded();
+    }
 }

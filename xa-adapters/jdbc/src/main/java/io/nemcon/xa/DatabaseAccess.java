@@ -2,6 +2,7 @@ package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.pool.WrappingDriver;
@@ -44,6 +45,8 @@ final class DatabaseAccess implements AutoCloseable {
     /** Why local mode was chosen for an application that has left the choice to Nemcon; empty otherwise. */
     private String reasonForLocalMode = "";
 
+    private boolean choseTwoPhase;
+
     /**
      * @param adapter null unless the URL or an XA data source has chosen it
      * @param source null unless the application has given a data source
@@ -67,8 +70,9 @@ final class DatabaseAccess implements AutoCloseable {
      *
      * @param loginKnown whether the settings have a URL to connect to
      * @param bestMode see {@link NemconDataSourceBuilder#preferTwoPhase}
+     * @param embeddedLedger whether no other process can have prepared branches under this name
      */
-    AdaptedDatabase open(boolean loginKnown, boolean bestMode) throws SQLException {
+    AdaptedDatabase open(boolean loginKnown, boolean bestMode, boolean embeddedLedger) throws SQLException {
         boolean explicit = settings.properties().containsKey(Mode.PROPERTY);
         boolean byConnection = adapter == null;
         if (!explicit && byConnection && (bestMode || !loginKnown)) {
@@ -88,9 +92,11 @@ final class DatabaseAccess implements AutoCloseable {
         }
         String obstacle = shortage.isEmpty() ? obstacle() : shortage;
         if (byConnection && settings.mode() == Mode.LOCAL) {
-            settings = settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "true");
             if (bestMode && !explicit) {
                 chooseMode(obstacle);
+            }
+            if (embeddedLedger || settings.mode() == Mode.LOCAL) {
+                settings = settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "true");
             }
         } else if (!obstacle.isEmpty()) {
             throw new SQLException("resource " + settings.name() + ": " + obstacle + remedy(byConnection));
@@ -115,7 +121,7 @@ final class DatabaseAccess implements AutoCloseable {
     }
 
     /** Returns why the side connections could not be reserved; empty if they are. */
-    private String reserve(ApplicationSource given) {
+    private String reserve(ApplicationSource given) throws SQLException {
         Set<SideConnections.Purpose> purposes = EnumSet.of(SideConnections.Purpose.RECOVERY);
         if (settings.mode() == Mode.UNDO) {
             purposes.add(SideConnections.Purpose.UNDO);
@@ -129,12 +135,11 @@ final class DatabaseAccess implements AutoCloseable {
         borrows = true; // A pool of Nemcon's would keep the connection that recovery needs.
         String shortage = "its DataSource has to provide at least " + (purposes.size() + 1)
                 + " connections, so that Nemcon can reserve " + purposes.size() + " for commit decisions and recovery";
-        if (settings.mode() == Mode.LOCAL) {
-            LOG.warn(
-                    "resource {}: {}. Allow that many if transactions also use other databases",
-                    settings.name(),
-                    shortage);
+        if (settings.mode() != Mode.LOCAL || purposes.size() > 1) {
+            throw new SQLException("resource " + settings.name() + ": " + shortage);
         }
+        LOG.warn(
+                "resource {}: {}. Allow that many if transactions also use other databases", settings.name(), shortage);
         return shortage;
     }
 
@@ -169,6 +174,7 @@ final class DatabaseAccess implements AutoCloseable {
         reasonForLocalMode = adapter != null && obstacle.isEmpty() ? adapter.reasonToStayLocal(settings) : obstacle;
         if (reasonForLocalMode.isEmpty()) {
             settings = settings.withMode(Mode.TWO_PHASE);
+            choseTwoPhase = true;
         }
     }
 
@@ -194,6 +200,17 @@ final class DatabaseAccess implements AutoCloseable {
 
     AdapterSettings settings() {
         return settings;
+    }
+
+    /** Whether two-phase mode is Nemcon's choice, and local mode would do too. */
+    boolean choseTwoPhase() {
+        return choseTwoPhase;
+    }
+
+    /** Opens the database for the agent of another ledger, which has to know it under its name. */
+    RecoverableResource recoverableForOtherLedger() throws SQLException {
+        return Databases.recoverable(
+                Databases.open(adapter, settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "false")));
     }
 
     String reasonForLocalMode() {

@@ -52,8 +52,12 @@ public final class DatabaseResourceAdapter implements ResourceAdapter {
     }
 
     /** Opens the database of a data source for a further agent in the same process, over its side connections. */
-    public static RecoverableResource open(NemconDataSource source) {
-        return source.recoverable();
+    public static RecoverableResource open(NemconDataSource source) throws ResourceUnreachableException {
+        try {
+            return source.access().recoverableForOtherLedger();
+        } catch (SQLException unfit) {
+            throw new ResourceUnreachableException("resource " + source.name(), unfit);
+        }
     }
 
     /** Whether the server behind a connection refuses writes, as a replica does; false for an unknown database. */

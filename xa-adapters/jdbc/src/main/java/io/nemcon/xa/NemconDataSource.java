@@ -2,7 +2,6 @@ package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
-import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
@@ -206,9 +205,8 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         }
     }
 
-    /** Returns the database as a resource for an agent; a new one each time. */
-    RecoverableResource recoverable() {
-        return Databases.recoverable(database);
+    DatabaseAccess access() {
+        return access;
     }
 
     /** Returns the pool, whose connections take part in no transaction. */

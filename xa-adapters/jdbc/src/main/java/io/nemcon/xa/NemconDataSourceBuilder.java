@@ -288,7 +288,7 @@ public final class NemconDataSourceBuilder {
         AdaptedDatabase database = null;
         ConnectionPool pool = null;
         try {
-            database = access.open(loginKnown, prefersTwoPhase);
+            database = access.open(loginKnown, prefersTwoPhase, registrar.hasEmbeddedLedger());
             pool = access.openPool(database);
             return start(access, database, pool);
         } catch (RuntimeException | SQLException e) {
@@ -299,7 +299,12 @@ public final class NemconDataSourceBuilder {
                 database.close();
             }
             access.close();
-            throw e;
+            if (!(e instanceof SQLException && access.choseTwoPhase())) {
+                throw e;
+            }
+            NemconDataSource local = mode(Mode.LOCAL).build();
+            localModeListener.accept(String.valueOf(e.getMessage()));
+            return local;
         }
     }
 
@@ -351,7 +356,7 @@ public final class NemconDataSourceBuilder {
         logWhoDecides(database, admission);
         NemconDataSource built = new NemconDataSource(
                 enlister, registrar, access, database, pool, admission, intactness, transactionRequired);
-        registrar.register(built.recoverable());
+        registrar.register(Databases.recoverable(database));
         access.started();
         if (!access.reasonForLocalMode().isEmpty()) {
             localModeListener.accept(access.reasonForLocalMode());

@@ -44,6 +44,11 @@ public interface RecoveryRegistrar {
         return 0;
     }
 
+    /** See {@link ParticipantAgent#hasEmbeddedLedger}. */
+    default boolean hasEmbeddedLedger() {
+        return false;
+    }
+
     /** The registrar of the agent inside a client's process. */
     static RecoveryRegistrar of(ParticipantAgent agent) {
         return new RecoveryRegistrar() {
@@ -65,6 +70,11 @@ public interface RecoveryRegistrar {
             @Override
             public long suspension(ResourceName name) {
                 return agent.suspension(name);
+            }
+
+            @Override
+            public boolean hasEmbeddedLedger() {
+                return agent.hasEmbeddedLedger();
             }
 
             @Override

@@ -59,7 +59,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
             inspection.limitAnswers(timeoutMs); // what the URL says wins over the properties
             inspection.meet();
             return inspection;
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             inspection.closeAfter(e);
             throw e;
         }
@@ -344,7 +344,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
         }
     }
 
-    private void closeAfter(SQLException trouble) {
+    private void closeAfter(Exception trouble) {
         SharedSession.of(connection).discard();
         try {
             connection.close();

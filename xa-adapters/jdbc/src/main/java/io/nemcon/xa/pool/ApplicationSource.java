@@ -24,15 +24,19 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
     private final DataSource source;
     private final DriverAccess driver;
     private final boolean readOnly;
+    private final boolean pooled;
     private final Map<Purpose, Reservation> reservations = new EnumMap<>(Purpose.class);
 
     /** Takes one connection, to see what the data source's connections are like. */
     public ApplicationSource(DataSource source) throws SQLException {
         this.source = source;
+        Connection physical;
         try (Connection sample = source.getConnection()) {
             this.readOnly = sample.isReadOnly();
             this.driver = DriverAccess.of(sample);
+            physical = driver.physical(sample);
         }
+        this.pooled = driver.adapter() == null || !physical.isClosed();
         for (Purpose purpose : Purpose.values()) {
             reservations.put(
                     purpose,
@@ -64,13 +68,28 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
             while (taken.size() <= purposes.size()) {
                 taken.add(Connecting.within(withinMs, () -> lent(source.getConnection())));
             }
-            purposes.forEach(purpose -> reservation(purpose).keep(taken.remove(0)));
-            return true;
-        } catch (SQLException tooFew) {
-            return false;
-        } finally {
-            taken.forEach(Connecting::close);
+        } catch (SQLException tooFewOrSlow) {
+            if (!hasRoomFor(purposes.size() + 1 - taken.size())) {
+                taken.forEach(Connecting::close);
+                return false;
+            }
         }
+        for (Purpose purpose : purposes) {
+            reservation(purpose).keep();
+            if (!taken.isEmpty()) {
+                reservation(purpose).offer(taken.remove(0));
+            }
+        }
+        taken.forEach(Connecting::close);
+        return true;
+    }
+
+    /** Whether the data source is known to allow this many more connections, so that only its database was slow. */
+    private boolean hasRoomFor(int more) {
+        return !pooled
+                || (source instanceof HikariDataSource hikari
+                        && hikari.getHikariPoolMXBean() != null
+                        && hikari.getHikariPoolMXBean().getActiveConnections() + more <= hikari.getMaximumPoolSize());
     }
 
     @Override

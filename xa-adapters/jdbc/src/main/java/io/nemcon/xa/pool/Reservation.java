@@ -49,11 +49,9 @@ final class Reservation {
         this.keepsSessionState = keepsSessionState;
     }
 
-    void keep(LentConnection first) {
-        synchronized (this) {
-            kept = true;
-        }
-        offer(first);
+    synchronized void keep() {
+        kept = true;
+        vacant = connection == null;
     }
 
     void cancel() {

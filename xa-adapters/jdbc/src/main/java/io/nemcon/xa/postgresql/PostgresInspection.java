@@ -71,7 +71,7 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
             inspection.limitAnswers(left.millisLeft());
             inspection.requirePrimary();
             return inspection;
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             inspection.closeAfter(e);
             throw e;
         }
@@ -330,7 +330,7 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
         return "t".equals(text(query));
     }
 
-    void closeAfter(SQLException trouble) {
+    void closeAfter(Exception trouble) {
         SharedSession.of(connection).discard();
         try {
             connection.close();

@@ -47,7 +47,7 @@ final class PostgresInspector implements Inspector {
             return doubt == Doubt.ONE_PHASE_COMMIT
                     ? new OfOnePhaseCommit(server)
                     : new OfBranch(server, doubt, witness);
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             server.closeAfter(e);
             throw e;
         }

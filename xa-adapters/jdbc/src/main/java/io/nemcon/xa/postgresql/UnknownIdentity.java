@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notes that the group knows another database under this name. A data source of the application is not refused for that
- * unless it asks for two-phase or undo mode, because tests often use a new server with an old ledger. The database then
- * prepares nothing and reports no transaction ids, which would be mixed up with those of the other one. Thread-safe.
+ * Notes that the group knows another database under this name. A data source of the application may go on all the
+ * same, because tests often use a new server with an old ledger: see {@link AdapterSettings#MAY_BE_UNKNOWN}. The database
+ * then prepares nothing and reports no transaction ids, which would be mixed up with those of the other one. Thread-safe.
  */
 final class UnknownIdentity {
 

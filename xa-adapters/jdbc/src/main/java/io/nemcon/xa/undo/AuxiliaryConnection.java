@@ -69,7 +69,7 @@ final class AuxiliaryConnection implements AutoCloseable {
             open.setNetworkTimeout(
                     Runnable::run, (int) Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
             return open;
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             open.close();
             throw e;
         }

@@ -96,7 +96,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
         try {
             serverIncarnationBehindPooler = undoLog.setUpConnection(open) ? undoLog.readServerIncarnation(open) : null;
             return open;
-        } catch (SQLException e) {
+        } catch (SQLException | RuntimeException e) {
             open.close();
             throw e;
         }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,36 @@ class PoolWithoutUrlIT extends PostgresTest {
 
             transactions.rollback();
             assertThat(List.of(balance(1), balance(2))).containsOnly("100");
+        }
+    }
+
+    @Test
+    void connectionIsReservedAlthoughDatabaseRefusedOneAtStartup() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        DataSource busy = DriverProxies.dataSource(() -> {
+            if (attempts.incrementAndGet() == 2) {
+                throw new SQLException("too many clients", "53300");
+            }
+            return DriverManager.getConnection(url);
+        });
+        open(NemconDataSource.builder(transactions, registrar, "orders").dataSource(busy));
+
+        RecoverableResource agent = registrar.resource("orders");
+        long earlier = agent.position();
+        assertThat(agent.position()).isGreaterThan(earlier);
+    }
+
+    @Test
+    void preferredTwoPhaseModeGivesWayIfTheTrialCommitFails() throws Exception {
+        List<String> reasonsForLocalMode = new ArrayList<>();
+        try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
+            proxy.strike("PREPARE TRANSACTION", FaultProxy.Fault.CUT_BEFORE);
+            NemconDataSource orders = open(borrowing(TestPostgres.ownerUrl(DATABASE, proxy.port()), 2)
+                    .preferTwoPhase(reasonsForLocalMode::add));
+
+            assertThat(withdrawTen(orders).branch("orders").twoPhase()).isFalse();
+            assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
+            assertThat(reasonsForLocalMode).singleElement().asString().contains("could not be prepared");
         }
     }
 }
