@@ -11,14 +11,16 @@ final class ObstacleHandover {
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private boolean obstructed;
+    private boolean timing;
     private long sinceNanos;
 
     /** Records whether a round has met an obstacle, and returns whether the agent should step down now. */
     boolean onRound(boolean metObstacle, long nowNanos) {
-        boolean due = obstructed && metObstacle && nowNanos - sinceNanos >= INTERVAL_NANOS;
-        if (due || !obstructed) {
+        boolean due = timing && metObstacle && nowNanos - sinceNanos >= INTERVAL_NANOS;
+        if (!timing) {
             sinceNanos = nowNanos;
         }
+        timing = metObstacle && !due; // The time on standby does not count.
         obstructed = metObstacle;
         return due;
     }
