@@ -121,7 +121,8 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
             return new UndoRecovery(settings, new MariaDbUndoLog(settings));
         }
         return ServerKind.isMySql(connection)
-                ? new MySqlRecovery(settings, WitnessRows.of(connection, settings))
+                ? new MySqlRecovery(
+                        settings, WitnessRows.of(connection, settings).using(new MySqlMarkerSql()))
                 : new MariaDbRecovery(settings, markers(settings, connection));
     }
 
