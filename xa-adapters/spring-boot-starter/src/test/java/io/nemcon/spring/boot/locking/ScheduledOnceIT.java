@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
-import io.nemcon.xa.spi.ScheduleDialect;
+import io.nemcon.xa.h2.H2Adapter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -96,7 +96,7 @@ class ScheduledOnceIT {
     }
 
     private static void lastRanIn(JdbcTemplate where, int year) {
-        where.execute(ScheduleDialect.of("H2").create());
+        where.execute(new H2Adapter().scheduleDialect().create());
         where.update("INSERT INTO scheduled_once VALUES ('billing', ?)", startOf(year));
     }
 
