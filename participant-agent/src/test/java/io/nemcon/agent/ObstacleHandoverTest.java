@@ -3,6 +3,8 @@ package io.nemcon.agent;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+
 class ObstacleHandoverTest {
 
     @Test
