@@ -36,6 +36,7 @@
       io/nemcon/agent/BatchedMarkers.java,
       io/nemcon/agent/DecisionRecords.java,
       io/nemcon/agent/NumberedPlace.java,
+      io/nemcon/agent/OtherModes.java,
       io/nemcon/agent/PlacePosition.java,
       io/nemcon/agent/RecoverableResource.java,
       io/nemcon/agent/ResourceAdapter.java,

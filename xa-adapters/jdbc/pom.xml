@@ -45,6 +45,10 @@
       io/nemcon/xa/spi/Deadline.java,
       io/nemcon/xa/spi/DriverCalls.java,
       io/nemcon/xa/spi/Examinee.java,
+      io/nemcon/xa/spi/ScheduleDialect.java,
+      io/nemcon/xa/spi/ServerLists.java,
+      io/nemcon/xa/spi/SharedSession.java,
+      io/nemcon/xa/spi/SideConnections.java,
       io/nemcon/xa/spi/Trials.java,
       io/nemcon/xa/spi/WorkBranch.java
     </spi>

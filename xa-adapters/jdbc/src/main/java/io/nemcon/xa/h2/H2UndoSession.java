@@ -4,7 +4,6 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.Deadline;
-import io.nemcon.xa.undo.FailedVote;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -72,7 +71,7 @@ final class H2UndoSession implements UndoSession {
     public void rollback() throws SQLException {
         connection.rollBackBranch();
         if (failedVote != null) {
-            FailedVote.requireNoEffect(undoLog.stateOf(connection, failedVote));
+            UndoSession.requireNoVote(undoLog.stateOf(connection, failedVote));
             connection.rollBackBranch();
         }
     }

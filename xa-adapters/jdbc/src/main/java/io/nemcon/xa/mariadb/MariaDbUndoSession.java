@@ -6,7 +6,6 @@ import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.undo.FailedVote;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -233,7 +232,7 @@ final class MariaDbUndoSession implements UndoSession {
         if (MariaDbErrors.is(error, MariaDbUndoSchema.UNDONE_BEFORE)) {
             return; // The row that is there was not written by this vote.
         }
-        FailedVote.requireNoEffect(log.stateOf(connection, id));
+        UndoSession.requireNoVote(log.stateOf(connection, id));
         endRead();
     }
 

@@ -144,4 +144,14 @@ public interface UndoSession {
 
     /** Identifies the session in messages, so that a DBA can find it. */
     String describe();
+
+    /**
+     * Checks a vote that was answered by an error, which may have come after the commit. Throws if this state, read after
+     * the local transaction was rolled back, shows that the vote took effect.
+     */
+    static void requireNoVote(UndoLog.State state) throws SQLException {
+        if (state != UndoLog.State.ABSENT && state != UndoLog.State.UNDONE) {
+            throw new SQLException("the branch is in the undo log, although its local commit returned an error");
+        }
+    }
 }
