@@ -30,12 +30,13 @@ final class Sweep {
         return plans;
     }
 
-    /** No step may survive a veto, or change what becomes of an earlier write. */
+    /** No step may survive a veto, change what becomes of an earlier write, or stay in the session. */
     private static List<Plan> eachStep(Setup setup) {
         List<Plan> plans = new ArrayList<>();
         for (Step step : Step.possibleIn(setup)) {
             COMMITS.forEach(ending -> plans.add(Plan.of(ending, Step.INSERT, step)));
             plans.add(Plan.of(Plan.Ending.VETOED, Step.INSERT, step));
+            plans.add(Plan.of(Plan.Ending.ALONE, step, Step.READ));
             plans.add(
                     step.isOrdinaryIn(setup)
                             ? Plan.of(Plan.Ending.VETOED, step)
