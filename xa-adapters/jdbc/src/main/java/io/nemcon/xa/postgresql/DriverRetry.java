@@ -7,6 +7,7 @@ import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
+import org.postgresql.core.CachedQuery;
 import org.postgresql.core.QueryExecutor;
 import org.postgresql.core.ResultHandlerBase;
 import org.postgresql.core.TransactionState;
@@ -60,11 +61,16 @@ final class DriverRetry {
             }
         };
         QueryExecutor executor = connection.getQueryExecutor();
-        int flags = QueryExecutor.QUERY_ONESHOT
+        int flags = (connection.getPrepareThreshold() == 0 ? QueryExecutor.QUERY_ONESHOT : 0)
                 | QueryExecutor.QUERY_NO_METADATA
                 | QueryExecutor.QUERY_NO_RESULTS
                 | QueryExecutor.QUERY_SUPPRESS_BEGIN;
-        executor.execute(executor.createSimpleQuery("COMMIT"), null, answer, 0, 0, flags);
+        CachedQuery commit = executor.borrowQuery("COMMIT");
+        try {
+            executor.execute(commit.query, null, answer, 0, 0, flags);
+        } finally {
+            executor.releaseQuery(commit);
+        }
         return beforeFirst.getNextWarning();
     }
 }
