@@ -160,16 +160,12 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public Optional<String> lastResourceRefusal() {
-        return decision.ensureReady();
+        return work.decisionRefusal().or(decision::ensureReady);
     }
 
     /** Sends the commit only after the row was accepted, so an error of the insert proves that nothing is committed. */
     @Override
     public Witness decide(List<DecidedBranch> prepared) throws SQLException {
-        Optional<String> refusal = work.decisionRefusal(); // Not earlier, because the others may only have read.
-        if (refusal.isPresent()) {
-            throw new SQLException(refusal.get(), "25000");
-        }
         limitAnswers();
         decision.setPreparedBranches(prepared);
 

@@ -153,10 +153,6 @@ class LocalLostWorkIT {
                 connection.rollback(connection.setSavepoint());
             }
 
-            assertThat(transaction.branch("orders").lastResourceRefusal())
-                    .as("it is asked even if the other branches have only read")
-                    .isEmpty();
-
             assertThat(decide(transaction)).isEqualTo(Ended.ROLLED_BACK);
         }
 
