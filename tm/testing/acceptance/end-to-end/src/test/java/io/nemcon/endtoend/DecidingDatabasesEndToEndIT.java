@@ -22,6 +22,10 @@ class DecidingDatabasesEndToEndIT extends EndToEnd {
     private static final int ACCOUNTS = 200;
     private static final long BALANCE_EACH = 1_000;
     private static final int KILLS = 2;
+
+    /** A kill may come at a moment when no branch is prepared, so there are more until one has left a branch. */
+    private static final int KILLS_MAX = 15;
+
     private static final int MORE = 200;
 
     @Test
@@ -35,7 +39,7 @@ class DecidingDatabasesEndToEndIT extends EndToEnd {
                 .awaitActive(logins);
 
         int left = 0;
-        for (int i = 0; i < KILLS; i++) {
+        for (int i = 0; i < KILLS || (left == 0 && i < KILLS_MAX); i++) {
             TransferProcess app = startTransfers("app-" + i, group, databases, ACCOUNTS, DecidedBy.AUTO);
             await().atMost(TIMEOUT).until(() -> app.counts().committed() > MORE);
             app.process().kill();
