@@ -89,8 +89,9 @@ class PoolSettingsIT extends PostgresTest {
         try {
             assertThatThrownBy(() -> {
                         while (true) {
-                            try (Connection connection = orders.getConnection()) {
-                                connection.isValid(1);
+                            try {
+                                // A connection that was logging in meanwhile has survived.
+                                execute(orders, "select pg_terminate_backend(pg_backend_pid())");
                             } catch (SQLTransientConnectionException e) {
                                 throw e;
                             } catch (SQLException ended) {
