@@ -111,7 +111,7 @@ final class BranchConnection implements ConnectionLease {
     }
 
     private void giveBackOrDiscard(boolean free) {
-        if (!usable || !free || gate.isBusy() || gate.hasLostSession() || borrowed.isBroken()) {
+        if (!usable || !free || gate.isBusy() || borrowed.isBroken() || gate.sessionLoss() != null) {
             borrowed.discard();
             return;
         }

@@ -31,6 +31,7 @@ class GeneratedTransactionsIT {
     /** Each database in each mode, each source of connections, and the combinations in which drivers hide most. */
     private static final List<String> SAMPLE = List.of(
             "mysql/local/druid/list/writable-failover/no-url/auto-commit",
+            "mysql/local/druid/list/defaults/no-url/auto-commit",
             "mysql/local/url/single/reconnect",
             "mysql/local/hikari/single/local-state/no-url/no-auto-commit",
             "mysql/two-phase/druid/single/reconnect/url",
