@@ -172,11 +172,6 @@ public final class WorkGate {
         session.require();
     }
 
-    /** Whether a {@link #sessionLoss} has been noticed, so that the connection must not be used again. */
-    public boolean hasLostSession() {
-        return session.isLost();
-    }
-
     /** Whether the application's side of the connection is closed. A pool may do that and leave the driver's open. */
     public boolean isConnectionClosed() {
         try {
