@@ -157,6 +157,9 @@ final class LentConnection extends DelegatingConnection {
         }
         try {
             restore();
+            if (branchOf != null && !autoCommitBefore) {
+                loan.beforeReturnWithoutAutoCommit();
+            }
         } catch (SQLException broken) {
             evict();
             throw broken;

@@ -37,6 +37,9 @@ abstract class Loan {
     /** Called before the connection goes back to the pool, or on to the application. */
     void end() throws SQLException {}
 
+    /** Called before a connection that has served a branch goes back to a pool whose connections do not auto-commit. */
+    void beforeReturnWithoutAutoCommit() throws SQLException {}
+
     /** Has the physical connection closed in the background, and keeps the pool from lending it again. */
     abstract void evict(Connection physical);
 
@@ -66,6 +69,12 @@ abstract class Loan {
         OfHikari(HikariDataSource pool, Connection pooled) {
             this.pool = pool;
             this.pooled = pooled;
+        }
+
+        /** HikariCP has not seen the commit. It would roll back by itself, and keep the connection even if that fails. */
+        @Override
+        void beforeReturnWithoutAutoCommit() throws SQLException {
+            pooled.rollback();
         }
 
         @Override

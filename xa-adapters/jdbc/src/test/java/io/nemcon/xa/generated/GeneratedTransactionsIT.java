@@ -54,7 +54,8 @@ class GeneratedTransactionsIT {
             "derby/local/dbcp2",
             "derby/two-phase",
             "firebird/two-phase",
-            "unknown/local/data-source/single");
+            "unknown/local/data-source/single",
+            "unknown/local/hikari/single/.*/no-auto-commit");
 
     @TempDir
     private Path ledgers;
