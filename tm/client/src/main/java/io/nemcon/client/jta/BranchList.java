@@ -144,7 +144,7 @@ final class BranchList {
         if (branches.size() + keysBeingOpened.size() >= branchesMax) {
             throw new SQLNonTransientException(
                     "tx " + gtrid + ": limit branchesMax of " + branchesMax + " reached, resource " + resource
-                            + " is not enlisted; raise NemconConfig.branchesMax to allow more",
+                            + " is not enlisted; raise NemconConfig.branchesMax (nemcon.branches-max in Spring Boot) to allow more",
                     "54000");
         }
         if (numbers.isExhausted()) {

@@ -158,7 +158,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         if (drivers.size() >= transactionsMax) {
             throw new JoinRefusedException(
                     Kind.REFUSED,
-                    "tx " + gtrid + " can't be joined: limit transactionsMax of " + transactionsMax + " reached");
+                    "tx " + gtrid + " can't be joined: limit transactionsMax of " + transactionsMax
+                            + " reached (nemcon.transactions-max in Spring Boot)");
         }
         TransactionContext bounded = new TransactionContext(gtrid, cappedRemainingMs(context));
         JoinRequests.Joining joining = requestJoin(bounded);

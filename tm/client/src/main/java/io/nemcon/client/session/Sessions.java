@@ -131,7 +131,7 @@ public final class Sessions implements AutoCloseable {
             throw new SessionException(
                     "limit transactionsMax of " + config.transactionsMax() + " reached: session " + session.id()
                             + " has that many transactions open: commit or roll back every transaction that you begin,"
-                            + " or allow more with NemconConfig.transactionsMax");
+                            + " or allow more with NemconConfig.transactionsMax (nemcon.transactions-max in Spring Boot)");
         }
         succession.begunUnder(session);
         return slot;

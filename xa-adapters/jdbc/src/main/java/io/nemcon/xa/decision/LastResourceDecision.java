@@ -62,7 +62,8 @@ public final class LastResourceDecision {
     public Optional<String> adviceForMultiResourceUse(BranchId id, String twoPhaseAdvice) {
         String lastResourceAdvice = decisions.cachedRefusalReason().orElse("");
         if (lastResourceAdvice.isEmpty() && !id.mayBeDecidedElsewhere()) {
-            lastResourceAdvice = "enable last resource commit with NemconConfig.decidedBy(DecidedBy.AUTO)";
+            lastResourceAdvice =
+                    "enable last resource commit with NemconConfig.decidedBy(DecidedBy.AUTO) (nemcon.decided-by=auto in Spring Boot)";
         }
         return Stream.of(lastResourceAdvice, twoPhaseAdvice)
                 .filter(advice -> !advice.isEmpty())

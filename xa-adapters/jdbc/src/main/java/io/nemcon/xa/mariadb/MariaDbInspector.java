@@ -133,9 +133,9 @@ final class MariaDbInspector implements Inspector {
         OnePhaseCommit commit = onePhase.get();
         String unanswered = "the commit on connection " + owner.connectionId() + " was not answered";
         if (!commit.witnessed()) {
-            return BranchStatus.unknown(
-                    unanswered + ", and there is no commit marker to show its outcome; with onePhaseWitness(true),"
-                            + " one-phase commits write one, at the cost of an extra row in " + table.name());
+            return BranchStatus.unknown(unanswered
+                    + ", and there is no commit marker to show its outcome; with onePhaseWitness(true) (one-phase-witness in Spring Boot),"
+                    + " one-phase commits write one, at the cost of an extra row in " + table.name());
         }
         Testimony row = server.ask(table, branch, Witness.NONE);
         if (row == Testimony.COMMITTED || row == Testimony.IN_PROGRESS) {

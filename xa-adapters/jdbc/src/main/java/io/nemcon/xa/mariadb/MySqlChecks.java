@@ -109,7 +109,7 @@ final class MySqlChecks {
                     "its prepared branches cannot be listed (" + MariaDbErrors.message(e) + ")",
                     "GRANT XA_RECOVER_ADMIN ON *.* TO " + accountOf(server, settings)
                             + ". Without that privilege the database can take part in local mode: mode(Mode.LOCAL) on"
-                            + " the builder, or nemcon.datasource.NAME.mode=local in Spring Boot");
+                            + " the builder, or the data source's property mode=local in Spring Boot");
         }
     }
 

@@ -60,7 +60,7 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
         }
         return waited + ", " + occupancy
                 + "; a transaction keeps its connection until it has ended: shorten transactions, or raise"
-                + " maximumPoolSize";
+                + " maximumPoolSize (hikari.maximum-pool-size of the data source in Spring Boot)";
     }
 
     @Override
