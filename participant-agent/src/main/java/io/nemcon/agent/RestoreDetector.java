@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +90,7 @@ final class RestoreDetector {
             throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // No other process uses an embedded ledger, so a different database under this name does no harm.
-            String unnumberedMismatch = embedded ? "" : findIdentityMismatch(resource, position, true);
+            String unnumberedMismatch = embedded ? "" : findIdentityMismatch(resource, position, true, false);
             return unnumberedMismatch.isEmpty() && position.showsLostCommits()
                     ? checkForLostCommits(resource, position)
                     : new Finding(unnumberedMismatch, "");
@@ -99,7 +100,7 @@ final class RestoreDetector {
         long serverIncarnation = position.run();
         long number = position.take();
         boolean aboveHighWaterMark = number > standing.mark();
-        String mismatch = findIdentityMismatch(resource, position, aboveHighWaterMark);
+        String mismatch = findIdentityMismatch(resource, position, aboveHighWaterMark, standing.mark() == 0);
         if (!mismatch.isEmpty()) {
             return position.goesOnAsStranger(mismatch) ? Finding.OK : new Finding(mismatch, "");
         }
@@ -211,9 +212,10 @@ final class RestoreDetector {
      *
      * @param aboveHighWaterMark whether the database's transaction numbers are above the highest committed one. Only
      *     then may the coordinator record the database, or accept it as the replacement of another
+     * @param hasNoCommits whether the coordinator knows of no committed branch in this resource
      */
     private <X extends Exception> String findIdentityMismatch(
-            ResourceName resource, Position<X> position, boolean aboveHighWaterMark)
+            ResourceName resource, Position<X> position, boolean aboveHighWaterMark, boolean hasNoCommits)
             throws X, GroupUnreachableException, InterruptedException {
         String database = position.database();
         if (database.isEmpty()) {
@@ -222,7 +224,9 @@ final class RestoreDetector {
         port.databaseFound(resource, NumberedPlace.extractLocation(database));
         boolean mayRecord = aboveHighWaterMark && position.isLasting();
         Result result = recordOrCompareIdentity(resource, database, mayRecord ? "" : database);
-        if (result instanceof Result.OtherDatabase other && aboveHighWaterMark && position.succeeds(other.known())) {
+        if (result instanceof Result.OtherDatabase other
+                && aboveHighWaterMark
+                && (position.succeeds(other.known()) || hasNoCommits && isReplaceable(resource))) {
             if (!mayRecord) {
                 return "";
             }
@@ -235,6 +239,21 @@ final class RestoreDetector {
                         && (aboveHighWaterMark || !position.isRestoredFrom(other.known()))
                 ? describeIdentityMismatch(resource, database, other)
                 : "";
+    }
+
+    /**
+     * Whether nothing can depend on the recorded database, so that any other may take its place, as a developer's
+     * container does when it is created anew. With a second resource, the recorded one might hold a decision for it.
+     */
+    private boolean isReplaceable(ResourceName resource) throws GroupUnreachableException, InterruptedException {
+        if (!embedded) {
+            return false;
+        }
+        List<Answer.ResourceRow> known = coordinator
+                .query(new Query.Resources(null, 2), Answer.Resources.class)
+                .resources();
+        return known.stream()
+                .allMatch(row -> row.resource().equals(resource) && row.unfinished() == 0 && row.incidentsOpen() == 0);
     }
 
     /**
