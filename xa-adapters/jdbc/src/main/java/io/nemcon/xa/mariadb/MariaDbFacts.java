@@ -108,12 +108,27 @@ final class MariaDbFacts {
     private void trouble(SQLException e) {
         boolean refused = MariaDbErrors.isRefusal(e);
         answered = refused;
+        String oldVersion = refused && fixFor(e).isEmpty() ? versionIfBeforeMySql8() : "";
+        if (!oldVersion.isEmpty()) {
+            findings.add(MySqlChecks.unsupportedVersion(oldVersion));
+            return;
+        }
         problem(
                 "connection",
                 JdbcPasswords.masked(settings.url())
                         + (refused ? " cannot be used: " : " does not answer: ")
                         + JdbcPasswords.masked(MariaDbErrors.message(e), settings.url()),
                 fixFor(e));
+    }
+
+    /** Such a server refuses the first queries, before its version has been checked. Returns empty for any other. */
+    private String versionIfBeforeMySql8() {
+        try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
+            String version = String.valueOf(Queries.text(connection, "SELECT VERSION()"));
+            return version.startsWith("5.") && !version.contains("MariaDB") ? version : "";
+        } catch (SQLException sameError) {
+            return "";
+        }
     }
 
     private static String fixFor(SQLException e) {

@@ -124,7 +124,7 @@ public final class MySqlAdapter
             return Optional.of(Finding.problem(
                     "driver",
                     "MySQL Connector/J is not on the class path",
-                    "add com.mysql:mysql-connector-j; for the nemcon command, put the driver's jar on"
+                    "add com.mysql:mysql-connector-j, version 8 or newer; for the nemcon command, put the driver's jar on"
                             + " NEMCON_CLASSPATH"));
         }
         return Optional.empty();
