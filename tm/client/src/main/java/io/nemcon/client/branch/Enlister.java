@@ -65,6 +65,11 @@ public interface Enlister {
             return false;
         }
 
+        /** Whether the transaction consists of this branch alone, and would commit without a lock now. */
+        default boolean isOnlyParticipant() {
+            return false;
+        }
+
         /**
          * Marks the transaction for rollback. Does nothing once its commit or rollback has begun.
          *

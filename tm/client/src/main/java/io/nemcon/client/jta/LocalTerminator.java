@@ -190,6 +190,11 @@ final class LocalTerminator implements Terminator {
     }
 
     @Override
+    public boolean dependsOnOthers() {
+        return locks.hasLocks();
+    }
+
+    @Override
     public boolean reliesOnLocks() {
         return locks.hasLocksAtCommit();
     }

@@ -520,6 +520,11 @@ public class NemconTransaction implements Transaction {
         }
 
         @Override
+        public boolean isOnlyParticipant() {
+            return branches.all().size() == 1 && !propagated && !terminator.dependsOnOthers();
+        }
+
+        @Override
         public void setRollbackOnly(String reason, Throwable cause) {
             lifecycle.markRollbackOnly(new RollbackCause(Reason.APPLICATION, reason, cause));
         }

@@ -49,6 +49,11 @@ interface Terminator {
      */
     default void checkLocksBeforeWork() throws SQLException {}
 
+    /** Whether a commit on the calling thread would depend on a lock, or on another process. */
+    default boolean dependsOnOthers() {
+        return true;
+    }
+
     /** Whether the commit has begun and depends on distributed locks. */
     default boolean reliesOnLocks() {
         return false;

@@ -72,7 +72,8 @@ public final class TransactionControl {
         lifecycle.allowWorkWhenRollbackOnly();
     }
 
-    BranchSettings settings() {
+    /** Returns how the next branch will begin. */
+    public BranchSettings settings() {
         return settings;
     }
 

@@ -88,8 +88,7 @@ final class TransactionLocks {
 
     /** Refuses work, on the calling thread, that could not commit under the locks that the transaction depends on. */
     void checkBeforeWork() throws SQLException {
-        if (LocalModeLocks.findBranchThatCannotPrepare(branches.all()).isPresent()
-                && !currentLocks().isEmpty()) {
+        if (LocalModeLocks.findBranchThatCannotPrepare(branches.all()).isPresent() && hasLocks()) {
             LocalModeLocks.checkBeforeWork(slot.gtrid(), branches.all());
         }
     }
@@ -162,6 +161,11 @@ final class TransactionLocks {
         all.addAll(ofThread);
         all.addAll(kept);
         return all;
+    }
+
+    /** Whether a commit on the calling thread would depend on any lock. */
+    boolean hasLocks() {
+        return !currentLocks().isEmpty();
     }
 
     /** Whether the commit depends on any lock. */
