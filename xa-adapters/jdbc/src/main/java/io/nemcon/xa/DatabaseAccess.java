@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.text.Durations;
 import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.pool.WrappingDriver;
@@ -15,6 +16,7 @@ import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.SideConnections;
+import io.nemcon.xa.vendor.VendorAdapter;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.Set;
@@ -22,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * How one database is reached: its adapter, its mode, its side connections and its pool. An adapter that accepts the URL
@@ -73,9 +76,52 @@ final class DatabaseAccess implements AutoCloseable {
      * @param embeddedLedger whether no other process can have prepared branches under this name
      */
     AdaptedDatabase open(boolean loginKnown, boolean bestMode, boolean embeddedLedger) throws SQLException {
+        AdapterSettings declared = settings;
+        long start = System.nanoTime();
+        try {
+            return openOnce(loginKnown, bestMode, embeddedLedger);
+        } catch (LinkageError missing) {
+            throw new SQLException(
+                    "resource " + declared.name() + ": its JDBC driver is missing or too old (it lacks "
+                            + missing.getMessage() + "); use a current version of the driver",
+                    missing);
+        } catch (SQLException e) {
+            if (source != null || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
+                throw e;
+            }
+            settings = declared;
+            return openOnce(loginKnown, bestMode, embeddedLedger);
+        }
+    }
+
+    /**
+     * Gives a database that was too slow for a side connection the rest of the time that the pool allows for a
+     * connection. A serverless database may need that long to wake up.
+     */
+    private boolean wakesUp(AdapterSettings declared, long waitedMs) {
+        HikariConfig config = pool.config();
+        long leftMs = Math.max(config.getConnectionTimeout(), config.getInitializationFailTimeout()) - waitedMs;
+        if (waitedMs < declared.verifyTimeout().toMillis() || leftMs <= 0) {
+            return false;
+        }
+        LOG.info(
+                "resource {}: its database has not answered yet; waiting up to {}",
+                declared.name(),
+                Durations.exact(leftMs));
+        try {
+            Connecting.close(declared.connect(leftMs));
+            return true;
+        } catch (SQLException stillSilent) {
+            LOG.debug("resource {}: its database has not woken up", declared.name(), stillSilent);
+            return false;
+        }
+    }
+
+    private AdaptedDatabase openOnce(boolean loginKnown, boolean bestMode, boolean embeddedLedger) throws SQLException {
         boolean explicit = settings.properties().containsKey(Mode.PROPERTY);
         boolean byConnection = adapter == null;
-        if (!explicit && byConnection && (bestMode || !loginKnown)) {
+        boolean alone = settings.isOnlyResource() && !(adapter instanceof VendorAdapter);
+        if (!explicit && (alone || byConnection && (bestMode || !loginKnown))) {
             settings = settings.withMode(Mode.LOCAL);
         }
         String shortage = "";
@@ -91,11 +137,11 @@ final class DatabaseAccess implements AutoCloseable {
             settings = ofSource.forAdoptedConnections(settings);
         }
         String obstacle = shortage.isEmpty() ? obstacle() : shortage;
-        if (byConnection && settings.mode() == Mode.LOCAL) {
-            if (bestMode && !explicit) {
+        if (settings.mode() == Mode.LOCAL && (byConnection || alone)) {
+            if ((bestMode || alone) && !explicit) {
                 chooseMode(obstacle);
             }
-            if (embeddedLedger || settings.mode() == Mode.LOCAL) {
+            if (byConnection && (embeddedLedger || settings.mode() == Mode.LOCAL)) {
                 settings = settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "true");
             }
         } else if (!obstacle.isEmpty()) {
@@ -138,8 +184,11 @@ final class DatabaseAccess implements AutoCloseable {
         if (settings.mode() != Mode.LOCAL || purposes.size() > 1) {
             throw new SQLException("resource " + settings.name() + ": " + shortage);
         }
-        LOG.warn(
-                "resource {}: {}. Allow that many if transactions also use other databases", settings.name(), shortage);
+        LOG.atLevel(settings.isOnlyResource() ? Level.INFO : Level.WARN)
+                .log(
+                        "resource {}: {}. Allow that many if transactions also use other databases",
+                        settings.name(),
+                        shortage);
         return shortage;
     }
 
@@ -171,7 +220,14 @@ final class DatabaseAccess implements AutoCloseable {
     }
 
     private void chooseMode(String obstacle) throws SQLException {
-        reasonForLocalMode = adapter != null && obstacle.isEmpty() ? adapter.reasonToStayLocal(settings) : obstacle;
+        try {
+            reasonForLocalMode = adapter != null && obstacle.isEmpty() ? adapter.reasonToStayLocal(settings) : obstacle;
+        } catch (SQLException e) {
+            if (!settings.isOnlyResource()) {
+                throw e;
+            }
+            reasonForLocalMode = Connecting.describe(e); // If the error lasts, local mode reports it with its remedy.
+        }
         if (reasonForLocalMode.isEmpty()) {
             settings = settings.withMode(Mode.TWO_PHASE);
             choseTwoPhase = true;

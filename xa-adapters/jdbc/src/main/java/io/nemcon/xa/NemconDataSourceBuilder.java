@@ -63,6 +63,7 @@ public final class NemconDataSourceBuilder {
     private boolean examined = true;
     private boolean transactionRequired;
     private boolean prefersTwoPhase;
+    private boolean onlyResource;
     private Consumer<String> localModeListener = reason -> {};
 
     NemconDataSourceBuilder(Enlister enlister, RecoveryRegistrar registrar, ResourceName name) {
@@ -174,6 +175,19 @@ public final class NemconDataSourceBuilder {
     public NemconDataSourceBuilder preferTwoPhase(Consumer<String> otherwise) {
         this.prefersTwoPhase = true;
         this.localModeListener = otherwise;
+        return this;
+    }
+
+    /**
+     * Declares that the application has no other resource, so that it pays nothing for two-phase commit. It has no
+     * effect with a group, or with {@link io.nemcon.client.DecidedBy#GROUP}. Default: false.
+     *
+     * <p>Unless a {@link #mode} is set, the database is in local mode if two-phase mode needs a privilege or restricts
+     * its transactions. In local mode a schema change may then commit a transaction that has no lock and no outbox
+     * message, as it does with the plain driver.
+     */
+    public NemconDataSourceBuilder onlyResource(boolean only) {
+        this.onlyResource = only;
         return this;
     }
 
@@ -321,6 +335,9 @@ public final class NemconDataSourceBuilder {
         DatabaseAdapter adapter = loginKnown ? adapter(pool.url()) : null;
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
+            if (onlyResource && registrar.hasEmbeddedLedger()) {
+                properties.put(AdapterSettings.ONLY_RESOURCE, "true");
+            }
         }
         AdapterSettings declared = pool.adapterSettings(
                 adapter == null || adapter.takesPoolProperties(),
@@ -353,12 +370,12 @@ public final class NemconDataSourceBuilder {
             Doctor.admit(settings, adapter, database, pool);
         }
         RedoShipping.requirePrivileges(settings);
-        logWhoDecides(database, admission);
+        logWhoDecides(settings, database, admission);
         NemconDataSource built = new NemconDataSource(
                 enlister, registrar, access, database, pool, admission, intactness, transactionRequired);
         registrar.register(Databases.recoverable(database));
         access.started();
-        if (!access.reasonForLocalMode().isEmpty()) {
+        if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());
         }
         return built;
@@ -380,10 +397,18 @@ public final class NemconDataSourceBuilder {
     }
 
     /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
-    private void logWhoDecides(AdaptedDatabase database, Admission admission) throws SQLException {
+    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, Admission admission)
+            throws SQLException {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
                 : Finding.ok(DecisionCheck.DECIDED_BY_CHECK_NAME, "the group, because DecidedBy.GROUP is set");
+        if (settings.isOnlyResource() && settings.mode() != Mode.UNDO) {
+            LOG.info(
+                    "resource {}: it is the application's only resource, and takes part in {} mode",
+                    name,
+                    settings.mode().label());
+            return;
+        }
         String limits = Databases.limits(database, admission);
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
         if (line.contains(ServerState.UNDETECTED_RESTORE_WARNING)) {

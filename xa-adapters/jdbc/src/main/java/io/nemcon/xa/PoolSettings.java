@@ -1,7 +1,6 @@
 package io.nemcon.xa;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariCredentialsProvider;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
@@ -11,9 +10,10 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
+import io.nemcon.xa.spi.Login;
+import io.nemcon.xa.twophase.KeepOnUnsupported;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
 final class PoolSettings {
 
     private static final Logger LOG = LoggerFactory.getLogger(NemconDataSource.class);
-
-    private static final boolean HAS_PROVIDERS = hasProviders();
 
     private final ResourceName name;
     private final HikariConfig config;
@@ -52,7 +50,6 @@ final class PoolSettings {
             HikariConfig config,
             @Nullable String url,
             @Nullable Supplier<Credentials> changingLogin) {
-        requireHikari6(name, HikariConfig.class.getClassLoader());
         String there = url == null ? config.getJdbcUrl() : url;
         if (there == null) {
             throw new IllegalStateException("resource " + name + ": no url was given");
@@ -62,20 +59,6 @@ final class PoolSettings {
         this.url = there;
         this.live = config;
         this.changingLogin = changingLogin;
-    }
-
-    /** A framework's dependency management may have replaced the HikariCP that Nemcon asks for by an older one. */
-    static void requireHikari6(ResourceName name, ClassLoader ofHikari) {
-        try {
-            Class.forName("com.zaxxer.hikari.util.Credentials", false, ofHikari);
-        } catch (ClassNotFoundException older) {
-            throw new IllegalStateException(
-                    "resource " + name
-                            + ": Nemcon needs HikariCP 6 or newer, and the application has an older one. Spring Boot"
-                            + " 3.5 and later include it; with an earlier Spring Boot, set the build property"
-                            + " hikaricp.version to 6.3.3",
-                    older);
-        }
     }
 
     HikariConfig config() {
@@ -114,33 +97,12 @@ final class PoolSettings {
                 verifyTimeout,
                 answerTimeout,
                 onePhaseWitness,
-                changingLogin == null ? this::login : changingLogin);
+                changingLogin == null ? (Login.Source) () -> Login.of(live) : changingLogin);
     }
 
     /** Follows the login of a pool that the application has opened. */
     void readLoginFrom(HikariConfig pool) {
         live = pool;
-    }
-
-    private Credentials login() {
-        HikariConfig now = live;
-        return HAS_PROVIDERS ? Provided.login(now) : now.getCredentials();
-    }
-
-    /**
-     * Reads HikariCP's credentials provider. In a class of its own, because HikariCP has providers from version 7 on,
-     * and Spring Boot 3 brings an older one.
-     */
-    private static final class Provided {
-        static Credentials login(HikariConfig pool) {
-            HikariCredentialsProvider provider = pool.getCredentialsProvider();
-            return provider == null ? pool.getCredentials() : provider.getCredentials();
-        }
-    }
-
-    private static boolean hasProviders() {
-        return Arrays.stream(HikariConfig.class.getMethods())
-                .anyMatch(method -> method.getName().equals("getCredentialsProvider"));
     }
 
     /**
@@ -150,7 +112,7 @@ final class PoolSettings {
      * @throws SQLException if the database does not answer
      */
     HikariDataSource open(AdaptedDatabase database, @Nullable DataSource source) throws SQLException {
-        SQLExceptionOverride wanted = config.getExceptionOverride();
+        SQLExceptionOverride wanted = exceptionOverride();
         config.setDataSourceClassName(null); // the URL takes its place
         if (source == null) {
             database.configure(config);
@@ -160,7 +122,7 @@ final class PoolSettings {
             database.configure(config);
             config.setDataSource(source);
         }
-        SQLExceptionOverride needed = config.getExceptionOverride();
+        SQLExceptionOverride needed = exceptionOverride();
         if (wanted != null && needed != null && wanted != needed) {
             config.setExceptionOverride(new Both(wanted, needed));
         }
@@ -177,6 +139,10 @@ final class PoolSettings {
         } catch (PoolInitializationException away) {
             throw noConnection(away);
         }
+    }
+
+    private @Nullable SQLExceptionOverride exceptionOverride() {
+        return KeepOnUnsupported.POOL_TAKES_INSTANCES ? config.getExceptionOverride() : null;
     }
 
     private SQLException noConnection(PoolInitializationException away) {

@@ -5,6 +5,7 @@ import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
@@ -14,9 +15,12 @@ import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Properties;
 
 /** Adapter for H2: embedded, in memory or as a server. */
 public final class H2Adapter implements DatabaseAdapter, ScheduleDialect.Provider, RedoDialect.Provider, LocalDialect {
+
+    private static final String SCHEMA_NOT_FOUND = "90079";
 
     @Override
     public boolean accepts(String url) {
@@ -36,6 +40,29 @@ public final class H2Adapter implements DatabaseAdapter, ScheduleDialect.Provide
     @Override
     public boolean takesPoolProperties() {
         return false;
+    }
+
+    /** Runs the {@code INIT} script only if the schema that it chooses is missing, so that it cannot have run yet. */
+    @Override
+    public Connection openSideConnection(String url, Properties properties, long withinMs) throws SQLException {
+        Properties others = new Properties();
+        StringBuilder whole = new StringBuilder(url);
+        properties.forEach((key, value) -> {
+            if (key.toString().equalsIgnoreCase("INIT")) {
+                whole.append(";INIT=")
+                        .append(value.toString().replace("\\", "\\\\").replace(";", "\\;"));
+            } else {
+                others.put(key, value);
+            }
+        });
+        try {
+            return Connecting.connect(H2InitScript.keepSchemaChoice(whole.toString()), others, withinMs);
+        } catch (SQLException e) {
+            if (!SCHEMA_NOT_FOUND.equals(e.getSQLState())) {
+                throw e;
+            }
+            return Connecting.connect(url, properties, withinMs);
+        }
     }
 
     @Override

@@ -29,6 +29,13 @@ final class H2CommitRules extends CommitRules {
     }
 
     @Override
+    protected boolean changesSchemaAndCommits(String firstWord, String sql) {
+        String command = H2WorkTracker.committingCommand(firstWord, sql);
+        return super.changesSchemaAndCommits(firstWord, sql)
+                || !(command.isEmpty() || command.equalsIgnoreCase("set autocommit"));
+    }
+
+    @Override
     protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(

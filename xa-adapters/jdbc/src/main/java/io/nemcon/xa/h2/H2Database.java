@@ -35,8 +35,12 @@ final class H2Database implements AdaptedDatabase {
     /** Creates the data source, and connects once to verify that the database is reachable. */
     static H2XaDataSource openVerifiedDataSource(AdapterSettings settings) throws SQLException {
         H2XaDataSource source = new H2XaDataSource(settings);
+        boolean tooOld;
         try (Connection connection = source.plainConnection()) {
-            H2PreparedBranches.listPreparedNames(connection);
+            tooOld = isTooOld(connection);
+            if (!tooOld) {
+                H2PreparedBranches.listPreparedNames(connection);
+            }
         } catch (SQLException e) {
             throw new SQLException(
                     "resource " + settings.name() + ": " + JdbcPasswords.masked(settings.url()) + " does not answer: "
@@ -45,7 +49,15 @@ final class H2Database implements AdaptedDatabase {
                     e.getErrorCode(),
                     e);
         }
+        if (tooOld) {
+            throw new SQLException("resource " + settings.name() + ": "
+                    + settings.mode().label() + " mode needs H2 2.0 or newer; upgrade H2, or use local mode");
+        }
         return source;
+    }
+
+    static boolean isTooOld(Connection connection) throws SQLException {
+        return connection.getMetaData().getDriverMajorVersion() < 2;
     }
 
     @Override

@@ -80,10 +80,10 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
         this.transaction = transaction;
     }
 
-    /** Returns null if a wrapper hides H2's own connection, or H2's classes are not visible from here. */
+    /** Returns null if a wrapper hides H2's own connection, or H2's classes are too old or not visible from here. */
     static @Nullable TransactionWatch of(Connection connection) throws SQLException {
         try {
-            return connection.isWrapperFor(JdbcConnection.class)
+            return connection.isWrapperFor(JdbcConnection.class) && !H2Database.isTooOld(connection)
                     ? new H2WorkTracker(new H2Transaction(connection.unwrap(JdbcConnection.class)))
                     : null;
         } catch (NoClassDefFoundError inAnotherClassLoader) {
@@ -93,8 +93,7 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
 
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
-        String committing =
-                IMPLICIT_COMMIT_KEYWORDS.contains(firstWord) ? firstWord : findCommittingSetting(firstWord, sql);
+        String committing = committingCommand(firstWord, sql);
         if (!committing.isEmpty()) {
             throw new SQLException(
                     committing.toUpperCase(Locale.ROOT)
@@ -102,6 +101,11 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
                             + " done before it; run it outside of transactions",
                     "25001");
         }
+    }
+
+    /** Returns the command by which the statement commits the open transaction; empty if there is none. */
+    static String committingCommand(String firstWord, String sql) {
+        return IMPLICIT_COMMIT_KEYWORDS.contains(firstWord) ? firstWord : findCommittingSetting(firstWord, sql);
     }
 
     private static String findCommittingSetting(String firstWord, String sql) {

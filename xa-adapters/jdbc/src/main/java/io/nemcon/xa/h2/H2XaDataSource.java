@@ -1,9 +1,9 @@
 package io.nemcon.xa.h2;
 
-import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.Login;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +29,7 @@ final class H2XaDataSource implements DataSource {
     private static final Pattern REMOTE_URL_PATTERN = Pattern.compile("jdbc:h2:(?:tcp|ssl):");
 
     private final JdbcDataSource driver = new JdbcDataSource();
+    private final JdbcDataSource withoutInitScript = new JdbcDataSource();
     private final AdapterSettings settings;
 
     /**
@@ -49,12 +50,13 @@ final class H2XaDataSource implements DataSource {
         properties.forEach(
                 (key, value) -> url.append(';').append(key).append('=').append(value));
         driver.setURL(url.toString());
+        withoutInitScript.setURL(H2InitScript.removeFrom(url.toString()));
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-        Credentials credentials = settings.credentials();
-        return getConnection(credentials.getUsername(), credentials.getPassword());
+        Login credentials = settings.currentLogin();
+        return getConnection(credentials.user(), credentials.password());
     }
 
     /** Called by the pool with its current credentials. */
@@ -75,20 +77,20 @@ final class H2XaDataSource implements DataSource {
         return password == null ? urlCredentials.getOrDefault("PASSWORD", "") : password;
     }
 
-    /** Opens an unpooled connection without XA. Connecting to a server is subject to a timeout. */
+    /** Opens an unpooled connection without XA, which runs no {@code INIT} script. Connecting to a server is subject to a timeout. */
     Connection plainConnection() throws SQLException {
-        Credentials credentials = settings.credentials();
-        String user = userOrDefault(credentials.getUsername());
-        String password = passwordOrDefault(credentials.getPassword());
+        Login credentials = settings.currentLogin();
+        String user = userOrDefault(credentials.user());
+        String password = passwordOrDefault(credentials.password());
         if (REMOTE_URL_PATTERN.matcher(settings.url()).lookingAt()) {
             Properties login = new Properties();
             login.setProperty("user", user);
             login.setProperty("password", password);
             return Connecting.connect(
-                    driver.getURL(), login, settings.verifyTimeout().toMillis());
+                    withoutInitScript.getURL(), login, settings.verifyTimeout().toMillis());
         }
         try {
-            return Connecting.committing(driver.getConnection(user, password));
+            return Connecting.committing(withoutInitScript.getConnection(user, password));
         } catch (SQLException e) {
             throw JdbcPasswords.masked(e, settings.url());
         }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.spi.BranchHandle;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -14,7 +15,7 @@ import java.util.concurrent.Executor;
  * A handle of the application on its branch's connection. Closing it closes its statements and nothing else: the
  * connection stays with the branch. As thread-safe as the driver's connection.
  */
-final class EnlistedConnection extends DelegatingConnection {
+final class EnlistedConnection extends DelegatingConnection implements BranchHandle {
 
     private static final String INVALID_TERMINATION = "2D000";
     private static final String ACTIVE_TRANSACTION = "25001";
@@ -71,6 +72,11 @@ final class EnlistedConnection extends DelegatingConnection {
     @Override
     public boolean isClosed() {
         return closed || gate.isSealed();
+    }
+
+    @Override
+    public Runnable changeSession() {
+        return gate.changeSession();
     }
 
     @Override

@@ -48,6 +48,8 @@ public final class WorkGate {
     private final WorkListener listener;
     private final AtomicInteger inside = new AtomicInteger();
 
+    private final AtomicInteger unrestoredChanges = new AtomicInteger();
+
     private final StatementSet running = new StatementSet();
 
     /** The result set that was moved last. Written before a row is counted, so whoever has seen the count sees it. */
@@ -83,11 +85,12 @@ public final class WorkGate {
     public Connection newHandle() throws SQLException {
         requireOpen();
         context.requireActive();
+        if (!OwnStatements.isConnecting()) {
+            return new EnlistedConnection(this, connection);
+        }
+        listener.beforeOwnStatements();
         return new EnlistedConnection(
-                this,
-                connection instanceof FilteredConnection filtered && OwnStatements.isConnecting()
-                        ? filtered.unfiltered()
-                        : connection);
+                this, connection instanceof FilteredConnection filtered ? filtered.unfiltered() : connection);
     }
 
     /** Refuses new work from now on. */
@@ -120,7 +123,16 @@ public final class WorkGate {
      * @throws SQLException if that fails: the connection must not be used again then
      */
     public void putSessionBack() throws SQLException {
+        if (unrestoredChanges.get() > 0) {
+            throw new SQLException("the application has not restored the state of its session", "25000");
+        }
         place.putBack();
+    }
+
+    /** See {@link io.nemcon.xa.spi.BranchHandle#changeSession}. */
+    Runnable changeSession() {
+        unrestoredChanges.incrementAndGet();
+        return unrestoredChanges::decrementAndGet;
     }
 
     /**

@@ -59,6 +59,9 @@ public interface WorkListener {
     /** Throws if the driver is no longer connected to the session in which the work began. Must send nothing. */
     default void requireSameSession() throws SQLException {}
 
+    /** Called before Nemcon itself works in the branch, for example to write to an outbox. Throws to refuse that. */
+    default void beforeOwnStatements() throws SQLException {}
+
     /** Called after {@link java.sql.Connection#rollback(java.sql.Savepoint)} has succeeded. */
     default void rolledBackToSavepoint() {}
 }

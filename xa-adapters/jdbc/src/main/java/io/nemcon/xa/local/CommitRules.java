@@ -82,6 +82,12 @@ public class CommitRules {
         return definitionsCommit && LocalWork.DEFINITIONS.contains(firstWord) ? firstWord.toUpperCase(Locale.ROOT) : "";
     }
 
+    /** Whether this statement changes the schema or a setting of the whole database, and commits the work before it. */
+    protected boolean changesSchemaAndCommits(String firstWord, String sql) {
+        return LocalWork.DEFINITIONS.contains(firstWord)
+                && !endingCommand(firstWord, sql).isEmpty();
+    }
+
     /** Whether statements of this kind can end a transaction, as the call of a procedure can. */
     protected boolean isSuspect(String sql) {
         return !isOrdinary(SqlText.of(sql));

@@ -144,10 +144,14 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public Optional<String> multiResourceAdvice() {
+        if (work.implicitCommits().any()) {
+            return work.implicitCommits().refusal();
+        }
         return decision.adviceForMultiResourceUse(
                 id,
                 Adapters.forUrl(settings.url()) == null
-                        ? ""
+                        ? "to let " + settings.name() + " prepare, declare it by its driver's XADataSource"
+                                + " (xa-data-source in Spring Boot)"
                         : "to let " + settings.name()
                                 + " prepare, remove the cause that its warning at startup names, such as a missing"
                                 + " privilege, or configure it by its url, user and password and without local mode");
@@ -155,7 +159,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public boolean canDecide() {
-        return id.mayBeDecidedElsewhere() && decision.canBeLastResource();
+        return id.mayBeDecidedElsewhere() && !work.implicitCommits().any() && decision.canBeLastResource();
     }
 
     @Override

@@ -161,7 +161,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     @Override
     public void configure(HikariConfig pool) {
         pool.setAutoCommit(false);
-        pool.setExceptionOverride(new KeepOnUnsupported());
+        KeepOnUnsupported.applyTo(pool);
         PrimaryDataSource.configure(pool, settings);
     }
 
@@ -178,7 +178,8 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     private WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
         Session session = sessions == null ? null : sessions.of(own);
-        WatchedLocalWork work = new WatchedLocalWork(own, rules);
+        WatchedLocalWork work = new WatchedLocalWork(
+                own, rules, new ImplicitCommits(() -> settings.isOnlyResource() && context.isOnlyParticipant()));
         WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
         return new TwoPhaseBranch(
                         id,

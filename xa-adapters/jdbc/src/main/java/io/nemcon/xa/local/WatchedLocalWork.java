@@ -8,12 +8,14 @@ import io.nemcon.xa.spi.DriverCalls;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the work of a branch in local mode, where the database does not keep statements from committing. Refuses those
- * that are known to end the transaction, and detects the others by a {@link TransactionMarker}. Thread-safe.
+ * that are known to end the transaction, and detects the others by a {@link TransactionMarker}. After one of
+ * the {@link ImplicitCommits} that are allowed, the transaction has only the guarantees of the driver. Thread-safe.
  */
 final class WatchedLocalWork implements WorkListener, ObservedWork {
 
@@ -23,6 +25,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     private final CommitRules rules;
     private final TransactionMarker marker;
     private final TransactionWatch watch;
+    private final ImplicitCommits implicitCommits;
 
     /** What the watch has said about an end of the transaction. */
     private volatile @Nullable String ended;
@@ -33,8 +36,9 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     /** Whether a savepoint was set after that error, so that a rollback to a savepoint proves nothing. */
     private volatile boolean hasLaterSavepoint;
 
-    WatchedLocalWork(Connection connection, CommitRules rules) throws SQLException {
+    WatchedLocalWork(Connection connection, CommitRules rules, ImplicitCommits implicitCommits) throws SQLException {
         this.rules = rules;
+        this.implicitCommits = implicitCommits;
         this.watch = rules.watch(connection);
         this.marker = new TransactionMarker(connection, rules, watch);
     }
@@ -64,12 +68,19 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
+        if (rules.changesSchemaAndCommits(firstWord, sql)
+                && implicitCommits.allow(firstWord.toUpperCase(Locale.ROOT))) {
+            marker.forget();
+            return;
+        }
         String command = rules.endingCommand(firstWord, sql);
         if (!command.isEmpty()) {
             throw LocalWork.refusal(command);
         }
         watch.requireAllowed(firstWord, sql);
-        marker.accept(firstWord, sql);
+        if (!implicitCommits.any()) {
+            marker.accept(firstWord, sql);
+        }
         if (unproven != null && firstWord.equals("savepoint")) {
             hasLaterSavepoint = true;
         }
@@ -78,8 +89,19 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     @Override
     public void starting(SqlText text) throws SQLException {
         work.starting(text);
-        marker.starting(text);
-        watch.starting(text);
+        if (!implicitCommits.any()) {
+            marker.starting(text);
+            watch.starting(text);
+        }
+    }
+
+    @Override
+    public void beforeOwnStatements() throws SQLException {
+        implicitCommits.beforeOwnStatements();
+    }
+
+    ImplicitCommits implicitCommits() {
+        return implicitCommits;
     }
 
     @Override
@@ -115,7 +137,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         work.failed(error, rolledBack);
         marker.failed(rolledBack);
         watch.failed(error);
-        if (trouble() == null && !losesSession(error) && !marker.noticesEnd()) {
+        if (trouble() == null && !losesSession(error) && !marker.noticesEnd() && !implicitCommits.any()) {
             checkEffectOf(error, hadWork);
         }
     }
@@ -156,7 +178,9 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     @Override
     public @Nullable String endedBy(SqlText text) {
-        ended = watch.endedBy(text);
+        if (!implicitCommits.any()) {
+            ended = watch.endedBy(text);
+        }
         return endOrFailedCheck();
     }
 

@@ -80,7 +80,7 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
         if (Drivers.isMariaDb(settings.url())) {
             OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
         }
-        pool.setExceptionOverride(new KeepOnUnsupported());
+        KeepOnUnsupported.applyTo(pool);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
     private static final String OR_DECIDE = "; or leave the server as it is and enable last resource commit with"
-            + " NemconConfig.decidedBy(DecidedBy.AUTO)";
+            + " NemconConfig.decidedBy(DecidedBy.AUTO) (nemcon.decided-by=auto in Spring Boot)";
 
     private static final String READ_COMMITTED = "READ COMMITTED";
 
@@ -93,7 +93,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                 throw new SQLException("resource " + settings.name() + ": " + one.sentence()
                         + (one.check().equals(PostgresFacts.PREPARED) ? OR_DECIDE : ""));
             }
-            if (one.verdict() == Verdict.NOTE) {
+            boolean aboutPreparing = one.unableToPrepare() || one.check().equals(PostgresFacts.PREPARED);
+            if (one.verdict() == Verdict.NOTE && !(aboutPreparing && settings.isOnlyResource())) {
                 LOG.warn("resource {}: {}", settings.name(), one.sentence());
             }
         }
@@ -141,7 +142,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                 Long.toString(Math.max(1, settings.verifyTimeout().toSeconds())));
         settings.optionsOfDriver().forEach(pool::addDataSourceProperty);
         OverlappingSockets.useIn(pool, Driver.class);
-        pool.setExceptionOverride(new KeepOnUnsupported());
+        KeepOnUnsupported.applyTo(pool);
         if (isBehindPooler()) {
             avoidSessionState(pool);
         }

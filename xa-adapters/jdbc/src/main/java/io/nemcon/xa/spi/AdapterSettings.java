@@ -45,6 +45,9 @@ public record AdapterSettings(
      */
     public static final String MAY_BE_UNKNOWN = "nemcon.mayBeUnknown";
 
+    /** Property that says that the application has no other resource, and no group. */
+    public static final String ONLY_RESOURCE = "nemcon.onlyResource";
+
     public static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(5);
     public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
@@ -93,6 +96,11 @@ public record AdapterSettings(
         return mode() == Mode.LOCAL || "true".equals(properties.get(MAY_DECIDE));
     }
 
+    /** See {@link #ONLY_RESOURCE}. The limits of transactions over several resources are then no cause for a warning. */
+    public boolean isOnlyResource() {
+        return "true".equals(properties.get(ONLY_RESOURCE));
+    }
+
     /** The user, for messages. */
     public String userInWords() {
         return user == null ? "its user" : user;
@@ -113,16 +121,21 @@ public record AdapterSettings(
         return login == null ? Credentials.of(user, password) : login.get();
     }
 
+    /** Like {@link #credentials}, which needs HikariCP 6. */
+    public Login currentLogin() {
+        return login == null ? new Login(user, password) : Login.from(login);
+    }
+
     /** The driver's properties with the present user and password; a new object each time. */
     public Properties driverProperties() {
         Properties all = new Properties();
         all.putAll(optionsOfDriver());
-        Credentials now = credentials();
-        if (now.getUsername() != null) {
-            all.setProperty("user", now.getUsername());
+        Login now = currentLogin();
+        if (now.user() != null) {
+            all.setProperty("user", now.user());
         }
-        if (now.getPassword() != null) {
-            all.setProperty("password", now.getPassword());
+        if (now.password() != null) {
+            all.setProperty("password", now.password());
         }
         return all;
     }
@@ -144,7 +157,10 @@ public record AdapterSettings(
         }
         Properties all = driverProperties();
         all.putAll(options);
-        return Connecting.connect(url, all, withinMs);
+        DatabaseAdapter adapter = Adapters.forUrl(url);
+        return adapter == null
+                ? Connecting.connect(url, all, withinMs)
+                : adapter.openSideConnection(url, all, withinMs);
     }
 
     /** A copy with other timeouts. */

@@ -3,6 +3,7 @@ package io.nemcon.xa.spi;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,11 @@ public interface DatabaseAdapter {
      */
     default String reasonToStayLocal(AdapterSettings settings) throws SQLException {
         return "two-phase commit restricts what a transaction may do in this database, so it has to be selected with mode=two-phase";
+    }
+
+    /** Opens a side connection with the URL and the properties that the application has given for its own. */
+    default Connection openSideConnection(String url, Properties properties, long withinMs) throws SQLException {
+        return Connecting.connect(url, properties, withinMs);
     }
 
     /** Returns the URL by which its driver accepts a database with this one. */
