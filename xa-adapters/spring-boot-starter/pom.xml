@@ -75,6 +75,10 @@
     <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${spring.version}</version><optional>true</optional></dependency>
     <dependency><groupId>jakarta.persistence</groupId><artifactId>jakarta.persistence-api</artifactId><version>3.1.0</version><optional>true</optional></dependency>
     <dependency>
+      <groupId>org.eclipse.persistence</groupId><artifactId>org.eclipse.persistence.core</artifactId><version>4.0.9</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.oldest.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

@@ -31,6 +31,7 @@ open module io.nemcon.spring.boot {
     requires static liquibase.core;
     requires static micrometer.core;
     requires static net.javacrumbs.shedlock.core;
+    requires static org.eclipse.persistence.core;
     requires static org.hibernate.orm.core;
     requires static org.mybatis;
     requires static org.mybatis.spring;

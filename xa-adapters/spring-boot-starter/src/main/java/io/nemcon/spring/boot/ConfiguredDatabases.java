@@ -2,12 +2,15 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.RecoveryRegistrar;
+import io.nemcon.xa.spi.Login;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -43,6 +46,8 @@ final class ConfiguredDatabases {
     private final BootMigrations bootMigrations;
     private final Recoverables recoverables;
     private final ClosedLast closedLast;
+    private final OnlyResource onlyResource;
+    private final boolean hasBootsPool;
 
     ConfiguredDatabases(
             Nemcon nemcon,
@@ -50,7 +55,12 @@ final class ConfiguredDatabases {
             Migrations migrations,
             BootMigrations bootMigrations,
             Recoverables recoverables,
-            ClosedLast closedLast) {
+            ClosedLast closedLast,
+            OnlyResource onlyResource) {
+        this.onlyResource = onlyResource;
+        this.hasBootsPool = OwnDataSources.isSpringBoots(onlyResource.beans(), OnlyDatabase.BEAN)
+                && PropertyNames.below(environment, NamedDatabases.prefixOf(OnlyDatabase.BEAN))
+                        .isEmpty();
         this.nemcon = nemcon;
         this.binder = Binder.get(environment);
         this.migrations = migrations;
@@ -141,6 +151,15 @@ final class ConfiguredDatabases {
         return inMemory.contains(resource);
     }
 
+    boolean isOnlyResource(String resource) {
+        return onlyResource.is(resource);
+    }
+
+    /** Returns the prefix of the properties of a bean, or of a router's target. */
+    String prefixOf(String name) {
+        return hasBootsPool && name.equals(OnlyDatabase.BEAN) ? OnlyDatabase.PREFIX : NamedDatabases.prefixOf(name);
+    }
+
     DatabaseProperties propertiesOf(String prefix) {
         return binder.bindOrCreate(prefix, DatabaseProperties.class);
     }
@@ -160,8 +179,7 @@ final class ConfiguredDatabases {
     NemconDataSource borrowingFrom(DataSource pool, HikariConfig login, String resource, String prefix) {
         NemconDataSourceBuilder builder = builder(resource, prefix).borrowFrom(pool);
         if (login != pool) { // the login of a HikariCP pool is followed anyway
-            builder.login(
-                    () -> Objects.requireNonNullElse(PoolLogin.of(pool), login).getCredentials());
+            builder.login((Login.Source) () -> Login.of(Objects.requireNonNullElse(PoolLogin.of(pool), login)));
         }
         return create(resource, prefix, propertiesOf(prefix), login::copyStateTo, builder);
     }
@@ -197,9 +215,11 @@ final class ConfiguredDatabases {
         LOG.warn(
                 "The data source of resource {} does not use two-phase commit: {}. It takes part in local mode, so a transaction"
                         + " that uses it together with another such data source fails. If it is a read replica,"
-                        + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this.",
+                        + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this."
+                        + " A database without an adapter can prepare if {}.xa-data-source names its driver's XADataSource.",
                 resource,
                 why,
+                prefix,
                 prefix,
                 prefix);
     }
@@ -249,6 +269,11 @@ final class ConfiguredDatabases {
         }
         Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
         builder.preferTwoPhase(why -> warnOfLocalMode(resource, prefix, why));
+        builder.onlyResource(isOnlyResource(resource))
+                .verifyTimeout(wanted.getVerifyTimeout())
+                .answerTimeout(wanted.getAnswerTimeout())
+                .onePhaseWitness(wanted.isOnePhaseWitness());
+        Optional.ofNullable(wanted.getWitnessSchema()).ifPresent(builder::witnessSchema);
         properties.forEach(builder::property);
         NemconDataSource database = build(resource, prefix, builder);
         recoverables.add(() -> DatabaseResourceAdapter.open(database));
@@ -271,7 +296,10 @@ final class ConfiguredDatabases {
 
     private NemconDataSourceBuilder builder(String resource, String prefix) {
         try {
-            return NemconDataSource.builder(nemcon, resource);
+            return NemconDataSource.builder(
+                    IdGenerators.keptOutOf(nemcon.enlister()),
+                    RecoveryRegistrar.of(ParticipantAgent.of(nemcon)),
+                    resource);
         } catch (IllegalArgumentException noName) {
             throw new DatabaseRefusedException(resource, prefix, noName);
         }

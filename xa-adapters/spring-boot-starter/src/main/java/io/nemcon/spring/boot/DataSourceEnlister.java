@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,10 @@ final class DataSourceEnlister {
 
     /** What stands in for each data source that was seen; the data source itself if it stays as it is. */
     private final Map<DataSource, DataSource> known = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** Those that the application keeps outside of transactions. */
+    private final Set<DataSource> excluded =
+            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
     DataSourceEnlister(Nemcon nemcon, ConfiguredDatabases databases, ResourceNames names, Routers routers) {
         this.nemcon = nemcon;
@@ -73,9 +78,21 @@ final class DataSourceEnlister {
         }
     }
 
+    /** Whether the application has set {@code enlist=false} for it, or for the data source that it wraps. */
+    boolean isExcluded(DataSource source) {
+        return excluded.contains(source)
+                || source instanceof DelegatingDataSource wrapper
+                        && wrapper.getTargetDataSource() != null
+                        && isExcluded(wrapper.getTargetDataSource());
+    }
+
     private DataSource choose(DataSource source, String name) {
-        DatabaseProperties wanted = databases.propertiesOf(NamedDatabases.prefixOf(name));
-        if (!wanted.isEnlist() || source instanceof DataSourceProxies.Enlisting) {
+        DatabaseProperties wanted = databases.propertiesOf(databases.prefixOf(name));
+        if (!wanted.isEnlist()) {
+            excluded.add(source);
+            return source;
+        }
+        if (source instanceof DataSourceProxies.Enlisting) {
             return source;
         }
         if (source instanceof DelegatingDataSource wrapper) {
@@ -90,8 +107,9 @@ final class DataSourceEnlister {
         } catch (DatabaseRefusedException | SQLException refused) {
             throw new UnsafeBeanException(
                     "The data source '" + name + "' can't take part in transactions: " + refused.getMessage() + ".",
-                    "Fix this error. If the data source is meant to stay outside of transactions, set "
-                            + NamedDatabases.prefixOf(name) + ".enlist=false.");
+                    "Fix this error; the mode of this data source is the property " + databases.prefixOf(name)
+                            + ".mode. If the data source is meant to stay outside of transactions, set "
+                            + databases.prefixOf(name) + ".enlist=false.");
         }
     }
 
@@ -108,7 +126,7 @@ final class DataSourceEnlister {
 
     private DataSource route(DataSource source, Router router, String name, Routing routing) {
         RoutedDataSource routed = new RoutedDataSource(
-                nemcon, router, name, NamedDatabases.prefixOf(name), routing, new RouteTargets.Enlister() {
+                nemcon, router, name, databases.prefixOf(name), routing, new RouteTargets.Enlister() {
                     @Override
                     public DataSource enlist(DataSource target, String key) {
                         return enlistTarget(router, target, name + "-" + key);
@@ -129,7 +147,7 @@ final class DataSourceEnlister {
     }
 
     /** A target that is a bean has a name of its own, and stays open. */
-    private void closeDatabaseOf(DataSource target) {
+    void closeDatabaseOf(DataSource target) {
         DataSource enlisted = known.remove(target);
         try {
             if (enlisted != null && enlisted != target && enlisted.isWrapperFor(NemconDataSource.class)) {
@@ -155,7 +173,7 @@ final class DataSourceEnlister {
     /** @param mode null unless the application has set one, by which it vouches for the data source */
     private DataSource replace(DataSource source, String name, @Nullable Mode mode) throws SQLException {
         String resource = names.ofDataSource(name);
-        String prefix = NamedDatabases.prefixOf(name);
+        String prefix = databases.prefixOf(name);
         ShardedDataSource sharded =
                 ShardedDataSource.of(source, nemcon, databases, (shard, key) -> enlist(shard, name + "-" + key));
         if (sharded != null) {
@@ -195,6 +213,15 @@ final class DataSourceEnlister {
         }
     }
 
+    /** Returns null if the data source stands for no database of Nemcon's, or for several. */
+    static @Nullable NemconDataSource databaseOf(DataSource source) {
+        try {
+            return source.isWrapperFor(NemconDataSource.class) ? source.unwrap(NemconDataSource.class) : null;
+        } catch (SQLException | RuntimeException doesNotTell) {
+            return null;
+        }
+    }
+
     /** Takes a connection in a transaction of its own, and sees whether that begins a branch. */
     private boolean connectsThroughNemcon(DataSource source) {
         TransactionManager transactions = nemcon.transactionManager();
@@ -225,12 +252,12 @@ final class DataSourceEnlister {
         }
     }
 
-    private static UnsafeBeanException notEnlisted(String name, DataSource source, String why, String remedy) {
+    private UnsafeBeanException notEnlisted(String name, DataSource source, String why, String remedy) {
         return new UnsafeBeanException(
                 "The data source '" + name + "' (" + source.getClass().getName()
                         + ") takes no part in transactions, so no rollback would undo its work: " + why + ".",
                 remedy + " If it is meant to stay outside of transactions, such as a read replica, set "
-                        + NamedDatabases.prefixOf(name)
+                        + databases.prefixOf(name)
                         + ".enlist=false.");
     }
 }

@@ -2,7 +2,9 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.spring.boot.routing.Routing;
+import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,7 @@ public class DatabaseProperties {
     /**
      * Mode of the database in transactions: two-phase, undo, or local. Default: two-phase, or local if Nemcon has no
      * adapter for the database, or reaches MySQL or MariaDB through a wrapping driver or a pool whose URL it can't read.
+     * The only database of an application without a group is in local mode, unless it is a PostgreSQL that can prepare.
      */
     private @Nullable Mode mode;
 
@@ -75,6 +78,19 @@ public class DatabaseProperties {
     /** HikariCP settings of the connection pool. */
     @NestedConfigurationProperty
     private HikariConfig hikari = new HikariConfig();
+
+    /** How long a side connection may take to open, and the outcome of an unanswered command is looked up. */
+    private Duration verifyTimeout = AdapterSettings.VERIFY_TIMEOUT;
+
+    /** How long a prepare, commit or rollback may go unanswered before its outcome is looked up. */
+    private Duration answerTimeout = AdapterSettings.ANSWER_TIMEOUT;
+
+    /** Whether a transaction with this database alone leaves proof of its commit, so that its outcome can be found out
+     * if the answer is lost. It costs one round trip, or one row. */
+    private boolean onePhaseWitness;
+
+    /** Schema of the table nemcon_witness, for MariaDB, MySQL and XA data sources. Default: the connection's schema. */
+    private @Nullable String witnessSchema;
 
     public List<String> getUndoTables() {
         return undoTables;
@@ -186,6 +202,38 @@ public class DatabaseProperties {
 
     public void setLiquibase(Liquibase liquibase) {
         this.liquibase = liquibase;
+    }
+
+    public Duration getVerifyTimeout() {
+        return verifyTimeout;
+    }
+
+    public void setVerifyTimeout(Duration verifyTimeout) {
+        this.verifyTimeout = verifyTimeout;
+    }
+
+    public Duration getAnswerTimeout() {
+        return answerTimeout;
+    }
+
+    public void setAnswerTimeout(Duration answerTimeout) {
+        this.answerTimeout = answerTimeout;
+    }
+
+    public boolean isOnePhaseWitness() {
+        return onePhaseWitness;
+    }
+
+    public void setOnePhaseWitness(boolean onePhaseWitness) {
+        this.onePhaseWitness = onePhaseWitness;
+    }
+
+    public @Nullable String getWitnessSchema() {
+        return witnessSchema;
+    }
+
+    public void setWitnessSchema(@Nullable String witnessSchema) {
+        this.witnessSchema = witnessSchema;
     }
 
     /** Liquibase settings of one database. */

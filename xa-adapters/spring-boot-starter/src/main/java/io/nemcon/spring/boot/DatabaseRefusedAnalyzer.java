@@ -10,7 +10,8 @@ final class DatabaseRefusedAnalyzer extends AbstractFailureAnalyzer<DatabaseRefu
     protected FailureAnalysis analyze(Throwable rootFailure, DatabaseRefusedException refused) {
         return new FailureAnalysis(
                 String.valueOf(refused.getMessage()),
-                "If the message above names a remedy, apply it. Otherwise check the properties " + refused.prefix()
+                "If the message above names a remedy, apply it; the mode of this database is the property "
+                        + refused.prefix() + ".mode. Otherwise check the properties " + refused.prefix()
                         + ".url, .username and .password, and run 'nemcon doctor --url ...' to test the database.",
                 refused);
     }

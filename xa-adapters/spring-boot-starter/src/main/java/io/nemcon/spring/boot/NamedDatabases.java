@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.xa.NemconDataSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -35,7 +37,8 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     static final String PREFIX = "nemcon.datasource";
 
     /** Keys, in Spring Boot's uniform notation, that may also be about a data source of the application's own. */
-    private static final Set<String> OF_OWN_DATA_SOURCES = Set.of("enlist", "mode", "routing");
+    private static final Set<String> OF_OWN_DATA_SOURCES =
+            Set.of("enlist", "mode", "routing", "verifytimeout", "answertimeout", "onephasewitness", "witnessschema");
 
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;
@@ -49,8 +52,11 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
         List<String> names = new ArrayList<>();
         List<String> own = new ArrayList<>();
-        for (String name : names()) {
-            if (!registry.containsBeanDefinition(name)) {
+        for (String name : names(environment)) {
+            Optional<String> ownBean = ownBeanFor(name);
+            if (ownBean.isPresent()) {
+                own.add(ownBean.get());
+            } else if (!registry.containsBeanDefinition(name)) {
                 names.add(name);
             } else if (beans.isTypeMatch(name, DataSource.class)) { // the application has made it itself
                 own.add(name);
@@ -83,6 +89,19 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
                     .setDestroyMethodName(""); // ClosedLast does it
             registry.registerBeanDefinition(name, definition.getBeanDefinition());
         }
+    }
+
+    /** Properties without a URL are about the application's own bean, whose name may differ in case. */
+    private Optional<String> ownBeanFor(String name) {
+        ConfigurationPropertyName prefix = ConfigurationPropertyName.of(prefixOf(name));
+        return Binder.get(environment)
+                        .bind(prefix.append("url"), Bindable.of(String.class))
+                        .isBound()
+                ? Optional.empty()
+                : Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
+                        .filter(bean ->
+                                ConfigurationPropertyName.of(prefixOf(bean)).equals(prefix))
+                        .findFirst();
     }
 
     private boolean isEnlisted(String name) {
@@ -120,7 +139,7 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
      * The databases in the order of the configuration files, and by the names that they have there. A variable or an
      * argument may override a password, say, of any of them: that makes it neither the primary one nor another one.
      */
-    private Iterable<String> names() {
+    private static Collection<String> names(Environment environment) {
         int level = ConfigurationPropertyName.of(PREFIX).getNumberOfElements();
         Map<String, String> names = new LinkedHashMap<>();
         for (ConfigurationPropertyName property : PropertyNames.below(environment, PREFIX)) {
@@ -146,6 +165,11 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the properties declare any database by name. */
+    static boolean areDeclared(Environment environment) {
+        return !names(environment).isEmpty();
     }
 
     /** Returns the prefix of a database's properties. A bean name may have capital letters, and a prefix may not. */

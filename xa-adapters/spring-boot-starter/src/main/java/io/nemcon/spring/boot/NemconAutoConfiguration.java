@@ -3,20 +3,26 @@ package io.nemcon.spring.boot;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.spring.boot.NemconProperties.OwnManagers;
+import io.nemcon.spring.boot.jpa.PersistenceUnits;
+import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
+import io.nemcon.spring.boot.transaction.JoiningManagers;
 import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -120,9 +126,17 @@ public class NemconAutoConfiguration {
             ResourceLoader files,
             Recoverables recoverables,
             ClosedLast closedLast,
-            BootMigrations bootMigrations) {
+            BootMigrations bootMigrations,
+            ConfigurableListableBeanFactory beans,
+            ResourceNames names) {
         return new ConfiguredDatabases(
-                nemcon, environment, new Migrations(files), bootMigrations, recoverables, closedLast);
+                nemcon,
+                environment,
+                new Migrations(files),
+                bootMigrations,
+                recoverables,
+                closedLast,
+                new OnlyResource(beans, environment, names));
     }
 
     @Bean
@@ -136,8 +150,39 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    static OwnDataSources nemconOwnDataSources(ConfigurableListableBeanFactory beans) {
-        return new OwnDataSources(beans);
+    static OwnDataSources nemconOwnDataSources(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new OwnDataSources(beans, OwnManagers.join(environment));
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor nemconDataSourceInjection() {
+        return OwnDataSources::offerBootsPoolIn;
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor nemconUnknownProperties(Environment environment) {
+        return beans -> UnknownProperties.report(environment);
+    }
+
+    /** Spring would otherwise warn of each of these beans if a post-processor of the application needs a data source. */
+    @Bean
+    static BeanFactoryPostProcessor nemconInfrastructureRoles() {
+        return beans -> Stream.of(beans.getBeanDefinitionNames())
+                .map(beans::getBeanDefinition)
+                .filter(bean ->
+                        (bean.getBeanClassName() + " " + bean.getFactoryBeanName()).contains("io.nemcon.spring.boot."))
+                .forEach(bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+    }
+
+    @Bean
+    static SharedConnections nemconSharedConnections() {
+        return new SharedConnections();
+    }
+
+    @Bean
+    static JoiningManagers nemconJoiningManagers(
+            ConfigurableListableBeanFactory beans, Environment environment, OwnDataSources dataSources) {
+        return new JoiningManagers(beans, dataSources, OwnManagers.join(environment));
     }
 
     @Bean
@@ -196,8 +241,18 @@ public class NemconAutoConfiguration {
     static class Jpa {
 
         @Bean
-        static OwnPersistenceUnits nemconOwnPersistenceUnits(ConfigurableListableBeanFactory beans) {
-            return new OwnPersistenceUnits(beans);
+        static PersistenceUnits nemconOwnPersistenceUnits(
+                ConfigurableListableBeanFactory beans, Environment environment, OwnDataSources dataSources) {
+            return new PersistenceUnits(beans, dataSources, OwnManagers.join(environment));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider")
+    static class PoolMetadata {
+        @Bean
+        static EnlistedPoolMetadata nemconPoolMetadata() {
+            return new EnlistedPoolMetadata();
         }
     }
 

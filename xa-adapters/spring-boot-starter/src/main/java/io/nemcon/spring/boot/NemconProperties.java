@@ -6,15 +6,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /** Properties of an application's transactions: {@code nemcon.*}. */
 @ConfigurationProperties("nemcon")
 public class NemconProperties {
 
     static final String FOLDER = "nemcon-data";
+
+    /** How the application's own transaction managers work. */
+    public enum OwnManagers {
+        SEPARATE,
+        JOIN;
+
+        static boolean join(Environment environment) {
+            return Binder.get(environment)
+                            .bind("nemcon.transaction-managers", OwnManagers.class)
+                            .orElse(SEPARATE)
+                    == JOIN;
+        }
+    }
 
     /** Whether to enable Nemcon in this application. */
     private boolean enabled = true;
@@ -71,6 +87,29 @@ public class NemconProperties {
      * Databases by name. Each is a DataSource bean of that name.
      */
     private Map<String, DatabaseProperties> datasource = new LinkedHashMap<>();
+
+    /** Whether the application's own JPA and JDBC transaction managers commit separately, or (join) share Nemcon's
+     * transactions, so that a method of one manager and the methods that it calls of others commit atomically. */
+    private OwnManagers transactionManagers = OwnManagers.SEPARATE;
+
+    /** Nodes that are preferred for reads that need not be linearizable, comma-separated host:port. */
+    private @Nullable String readFrom;
+
+    /** How long one request to the group is tried before it fails. */
+    private Duration requestTimeout = NemconConfig.REQUEST_TIMEOUT;
+
+    /** How long the group keeps the session of this application while it is silent, 100 ms to 1 h. When the session
+     * ends, its locks are lost, and what it had not decided is rolled back. */
+    private Duration sessionTtl = NemconConfig.SESSION_TTL;
+
+    /** Maximum number of open transactions. */
+    private int transactionsMax = NemconConfig.TRANSACTIONS_MAX;
+
+    /** Maximum number of branches of one transaction, up to 256. */
+    private int branchesMax = NemconConfig.BRANCHES_MAX;
+
+    /** Maximum number of threads that prepare and commit branches in parallel. */
+    private int threadsMax = NemconConfig.THREADS_MAX;
 
     public boolean isEnabled() {
         return enabled;
@@ -184,6 +223,62 @@ public class NemconProperties {
         this.datasource = datasource;
     }
 
+    public OwnManagers getTransactionManagers() {
+        return transactionManagers;
+    }
+
+    public void setTransactionManagers(OwnManagers transactionManagers) {
+        this.transactionManagers = transactionManagers;
+    }
+
+    public @Nullable String getReadFrom() {
+        return readFrom;
+    }
+
+    public void setReadFrom(@Nullable String readFrom) {
+        this.readFrom = readFrom;
+    }
+
+    public Duration getRequestTimeout() {
+        return requestTimeout;
+    }
+
+    public void setRequestTimeout(Duration requestTimeout) {
+        this.requestTimeout = requestTimeout;
+    }
+
+    public Duration getSessionTtl() {
+        return sessionTtl;
+    }
+
+    public void setSessionTtl(Duration sessionTtl) {
+        this.sessionTtl = sessionTtl;
+    }
+
+    public int getTransactionsMax() {
+        return transactionsMax;
+    }
+
+    public void setTransactionsMax(int transactionsMax) {
+        this.transactionsMax = transactionsMax;
+    }
+
+    public int getBranchesMax() {
+        return branchesMax;
+    }
+
+    public void setBranchesMax(int branchesMax) {
+        this.branchesMax = branchesMax;
+    }
+
+    public int getThreadsMax() {
+        return threadsMax;
+    }
+
+    public void setThreadsMax(int threadsMax) {
+        this.threadsMax = threadsMax;
+    }
+
     /**
      * Returns the client's configuration.
      *
@@ -192,16 +287,23 @@ public class NemconProperties {
      *     is
      */
     NemconConfig config(String application, Supplier<Path> own) {
-        NemconConfig config = ledger(own)
-                .name(name == null ? application : name)
-                .transactionTimeout(transactionTimeout)
-                .closeTimeout(closeTimeout)
-                .decidedBy(decidedBy);
+        NemconConfig config = ledger(own).decidedBy(decidedBy);
+        config = set("name", config::name, name == null ? application : name);
+        config = set("transaction-timeout", config::transactionTimeout, transactionTimeout);
+        config = set("request-timeout", config::requestTimeout, requestTimeout);
+        config = set("session-ttl", config::sessionTtl, sessionTtl);
+        config = set("close-timeout", config::closeTimeout, closeTimeout);
+        config = set("transactions-max", config::transactionsMax, transactionsMax);
+        config = set("branches-max", config::branchesMax, branchesMax);
+        config = set("threads-max", config::threadsMax, threadsMax);
+        if (readFrom != null) {
+            config = set("read-from", config::readFrom, readFrom);
+        }
         if (secret != null) {
             config = config.secret(secret);
         }
         if (secretFile != null) {
-            config = config.secretFile(secretFile);
+            config = set("secret-file", config::secretFile, secretFile);
         }
         if (trust != null) {
             config = config.trust(trust);
@@ -213,6 +315,14 @@ public class NemconProperties {
                     "nemcon.certificate and nemcon.private-key must be set together, but only one of them is set");
         }
         return config;
+    }
+
+    private static <T> NemconConfig set(String property, Function<T, NemconConfig> setter, T value) {
+        try {
+            return setter.apply(value);
+        } catch (IllegalArgumentException refused) {
+            throw new IllegalArgumentException("nemcon." + property + ": " + refused.getMessage(), refused);
+        }
     }
 
     private NemconConfig ledger(Supplier<Path> own) {

@@ -4,24 +4,34 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /**
- * The database of {@code spring.datasource.url}. Connection details, as Testcontainers and Docker Compose provide them,
- * go before that URL: then Spring Boot creates the pool, and {@link OwnDataSources} enlists it.
+ * Opens the database of {@code spring.datasource.url} like a named one, where Spring Boot cannot create its pool. As a
+ * rule it can, and {@link OwnDataSources} enlists that pool like any other.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(
         type = {"javax.sql.DataSource", BootTypes.CONNECTION_DETAILS_3, BootTypes.CONNECTION_DETAILS_4})
 @ConditionalOnProperty(OnlyDatabase.PREFIX + ".url")
+@Conditional(OnlyDatabase.NotByBoot.class)
 class OnlyDatabase {
 
     static final String PREFIX = "spring.datasource";
@@ -44,7 +54,15 @@ class OnlyDatabase {
             "xadatasource",
             "properties",
             "flyway",
-            "liquibase");
+            "liquibase",
+            "verifytimeout",
+            "answertimeout",
+            "onephasewitness",
+            "witnessschema");
+
+    /** The keys that only a pool of Nemcon's can honour. */
+    private static final Set<String> NEED_OWN_POOL =
+            Set.of("undotables", "xadatasource", "properties", "flyway", "liquibase");
 
     @Bean(name = BEAN, destroyMethod = "")
     NemconDataSource dataSource(ConfiguredDatabases databases, ResourceNames names, Environment environment) {
@@ -65,5 +83,49 @@ class OnlyDatabase {
 
     private static String keyOf(ConfigurationPropertyName name) {
         return name.getElement(2, Form.UNIFORM);
+    }
+
+    static final class NotByBoot implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            return NamedDatabases.areDeclared(environment) // Spring Boot creates no pool beside other data sources.
+                    || PropertyNames.below(environment, PREFIX).stream()
+                            .anyMatch(name -> NEED_OWN_POOL.contains(keyOf(name)))
+                    || !isBootsConfigurationExcluded(context)
+                            && !(isBootsConfigurationImported(context) && findsDriver(context));
+        }
+
+        private static boolean isBootsConfigurationExcluded(ConditionContext context) {
+            ConditionEvaluationReport report = ConditionEvaluationReport.find(context.getBeanFactory());
+            return report != null
+                    && Stream.of(BootTypes.DATA_SOURCE_3, BootTypes.DATA_SOURCE_4)
+                            .anyMatch(report.getExclusions()::contains);
+        }
+
+        private static boolean isBootsConfigurationImported(ConditionContext context) {
+            ConditionEvaluationReport report = ConditionEvaluationReport.find(context.getBeanFactory());
+            return report != null
+                    && Stream.of(BootTypes.DATA_SOURCE_3, BootTypes.DATA_SOURCE_4)
+                            .anyMatch(name -> report.getUnconditionalClasses().contains(name)
+                                    || report.getConditionAndOutcomesBySource().containsKey(name)
+                                            && report.getConditionAndOutcomesBySource()
+                                                    .get(name)
+                                                    .isFullMatch());
+        }
+
+        /** Spring Boot needs the class of the driver, whereas Nemcon takes any that accepts the URL. */
+        private static boolean findsDriver(ConditionContext context) {
+            Environment environment = context.getEnvironment();
+            String url = environment.resolvePlaceholders("${" + PREFIX + ".url}");
+            if (!url.startsWith("jdbc:")
+                    || Binder.get(environment)
+                            .bind(PREFIX + ".driver-class-name", String.class)
+                            .isBound()) {
+                return true;
+            }
+            String driver = DatabaseDriver.fromJdbcUrl(url).getDriverClassName();
+            return driver != null && ClassUtils.isPresent(driver, context.getClassLoader());
+        }
     }
 }

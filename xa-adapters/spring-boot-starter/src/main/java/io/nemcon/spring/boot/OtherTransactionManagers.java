@@ -1,12 +1,13 @@
 package io.nemcon.spring.boot;
 
+import io.nemcon.spring.boot.transaction.JoiningManagers;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.TransactionManager;
-import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
 
 /**
  * Warns of transaction managers beside Nemcon's. They commit in one database only, whatever else the method changes.
@@ -18,12 +19,16 @@ record OtherTransactionManagers(ListableBeanFactory beans) implements SmartIniti
     @Override
     public void afterSingletonsInstantiated() {
         List<String> others = List.of(beans.getBeanNamesForType(TransactionManager.class)).stream()
-                .filter(name -> !beans.isTypeMatch(name, JtaTransactionManager.class))
+                .filter(name -> beans.getBean(name) instanceof ResourceTransactionManager)
+                .filter(name -> !JoiningManagers.hasJoined(beans.getBean(name)))
                 .toList();
-        if (!others.isEmpty()) {
+        if (!others.isEmpty()
+                && !beans.getBean(ConfiguredDatabases.class)
+                        .isOnlyResource(beans.getBean(ResourceNames.class).database())) {
             LOG.warn(
                     "the application declares transaction managers of its own, {}: @Transactional methods that use"
-                            + " them don't commit several databases together. Remove them to use Nemcon's",
+                            + " them don't commit several databases together. To make JPA and JDBC managers commit atomically,"
+                            + " set nemcon.transaction-managers=join",
                     others);
         }
     }

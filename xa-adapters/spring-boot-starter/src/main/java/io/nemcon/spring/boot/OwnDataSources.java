@@ -1,8 +1,8 @@
 package io.nemcon.spring.boot;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.jpa.Enlistments;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -23,7 +24,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
  * would commit by itself, and no rollback would reach it. They stay as they are if the application's own transaction
  * managers are in charge. Runs before post-processors that decorate data sources.
  */
-final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
     private final ConfigurableListableBeanFactory beans;
 
@@ -32,8 +33,11 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private @Nullable DataSourceEnlister enlister;
 
-    OwnDataSources(ConfigurableListableBeanFactory beans) {
+    private final boolean joinsManagers;
+
+    OwnDataSources(ConfigurableListableBeanFactory beans, boolean joinsManagers) {
         this.beans = beans;
+        this.joinsManagers = joinsManagers;
     }
 
     @Override
@@ -46,14 +50,8 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
         if (!(bean instanceof DataSource source) || bean instanceof NemconDataSource || bean instanceof ScopedObject) {
             return bean;
         }
-        if (isSpringBoots(name)
-                && bean instanceof HikariDataSource pool
-                && !pool.isRunning()
-                && !ShardedDataSource.isItsUrl(pool.getJdbcUrl())) {
-            String resource = beans.getBean(ResourceNames.class).database();
-            return beans.getBean(ConfiguredDatabases.class).inPlaceOf(pool, resource, OnlyDatabase.PREFIX);
-        }
-        if (beans.getBeanNamesForType(JtaTransactionManager.class, true, false).length == 0) {
+        // Spring Boot's pool takes part in the transactions of UserTransaction even beside the application's managers.
+        if (!isNemconInCharge() && !isSpringBoots(beans, name)) {
             if (!DataSourceEnlister.isEnlisted(source)) {
                 left.add(name);
             }
@@ -65,6 +63,38 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
             beans.registerDependentBean(name, NemconAutoConfiguration.CLOSED_LAST);
         }
         return enlisted;
+    }
+
+    /** Whether {@code @Transactional} methods run in Nemcon's transactions. */
+    private boolean isNemconInCharge() {
+        return joinsManagers || beans.getBeanNamesForType(JtaTransactionManager.class, true, false).length > 0;
+    }
+
+    @Override
+    public DataSource enlist(DataSource source, String name) {
+        return enlister().enlist(source, name);
+    }
+
+    @Override
+    public void release(DataSource source) {
+        enlister().closeDatabaseOf(source);
+    }
+
+    @Override
+    public boolean isExcluded(DataSource source) {
+        return enlister().isExcluded(source);
+    }
+
+    @Override
+    public boolean isExcluded(String name) {
+        return !beans.getBean(ConfiguredDatabases.class)
+                .propertiesOf(NamedDatabases.prefixOf(name))
+                .isEnlist();
+    }
+
+    @Override
+    public String prefixOf(String name) {
+        return NamedDatabases.prefixOf(name);
     }
 
     /** A bean that is declared by an interface shows only now that it is a JTA transaction manager. */
@@ -92,7 +122,21 @@ final class OwnDataSources implements BeanPostProcessor, PriorityOrdered, SmartI
         }
     }
 
-    private boolean isSpringBoots(String name) {
+    /**
+     * Lets Spring Boot's pool be injected as a {@link NemconDataSource}. That is not a bean, because the application
+     * would then have two data sources to choose from.
+     */
+    static void offerBootsPoolIn(ConfigurableListableBeanFactory beans) {
+        if (isSpringBoots(beans, OnlyDatabase.BEAN)
+                && beans.getBeanNamesForType(NemconDataSource.class, true, false).length == 0) {
+            ObjectFactory<@Nullable Object> database =
+                    () -> DataSourceEnlister.databaseOf(beans.getBean(OnlyDatabase.BEAN, DataSource.class));
+            beans.registerResolvableDependency(NemconDataSource.class, database);
+        }
+    }
+
+    /** Whether this is the bean that Spring Boot creates from {@code spring.datasource}. */
+    static boolean isSpringBoots(ConfigurableListableBeanFactory beans, String name) {
         if (!name.equals(OnlyDatabase.BEAN) || !beans.containsBeanDefinition(name)) {
             return false;
         }

@@ -9,6 +9,7 @@ import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.spi.ServerLists;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -30,7 +31,7 @@ record OwnPools(ConfiguredDatabases databases) {
      * @param name of the pool's bean, followed by its key if it is the target of a router
      */
     DataSource enlist(DataSource pool, String name, String resource) throws SQLException {
-        String prefix = NamedDatabases.prefixOf(name);
+        String prefix = databases.prefixOf(name);
         if (!(pool instanceof HikariDataSource)) {
             start(pool);
         }
@@ -40,7 +41,13 @@ record OwnPools(ConfiguredDatabases databases) {
         }
         String url = Adapters.direct(login.getJdbcUrl());
         DatabaseAdapter adapter = Adapters.forUrl(url);
-        if (adapter != null && !adapter.worksOnApplicationPool(url)) {
+        DatabaseProperties wanted = databases.propertiesOf(prefix);
+        boolean needsOwnConnections = adapter != null
+                && !adapter.worksOnApplicationPool(url)
+                && !(allowsLocalMode(prefix) && databases.isOnlyResource(resource) && ServerLists.of(url) == null);
+        boolean hasSettingsForOwnPool = wanted.getXaDataSource() != null
+                || prefix.equals(OnlyDatabase.PREFIX) && !wanted.getProperties().isEmpty();
+        if (needsOwnConnections || hasSettingsForOwnPool) {
             return copy(pool, login, name, resource);
         }
         try {
@@ -95,7 +102,7 @@ record OwnPools(ConfiguredDatabases databases) {
         try {
             settings = PoolSettingsReader.copyOf(pool, login);
         } catch (PoolSettingsReader.UnsupportedSettingException noCopy) {
-            String prefix = NamedDatabases.prefixOf(name);
+            String prefix = databases.prefixOf(name);
             String why =
                     "for H2 and for a list of servers Nemcon needs a pool of its own, which can't have the setting "
                             + noCopy.getMessage();
@@ -104,7 +111,7 @@ record OwnPools(ConfiguredDatabases databases) {
             }
             return DataSourceProxies.of(pool, databases.borrowingInLocalMode(pool, resource, prefix, why));
         }
-        NemconDataSource database = databases.inPlaceOf(settings, resource, NamedDatabases.prefixOf(name));
+        NemconDataSource database = databases.inPlaceOf(settings, resource, databases.prefixOf(name));
         if (!(pool instanceof HikariDataSource hikari)) {
             LOG.warn(
                     "The data source '{}' is replaced by a HikariCP pool with its login and size, because Nemcon opens"

@@ -7,12 +7,14 @@ import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.client.Nemcon;
 import io.nemcon.xa.NemconDataSource;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -135,8 +137,9 @@ class NemconAutoConfigurationIT {
                 .withPropertyValues("spring.datasource.url=" + url("boot_one"))
                 .run(context -> assertThat(context)
                         .hasNotFailed()
-                        .hasSingleBean(NemconDataSource.class)
-                        .hasSingleBean(DataSource.class));
+                        .hasSingleBean(DataSource.class)
+                        .getBean(HikariDataSource.class)
+                        .matches(DataSourceEnlister::isEnlisted));
     }
 
     /** As with an embedded database, or one that a container of a test offers. */
@@ -145,7 +148,7 @@ class NemconAutoConfigurationIT {
         application.run(context -> {
             assertThat(context).hasNotFailed();
             DataSource database = context.getBean(DataSource.class);
-            assertThat(database).isInstanceOf(NemconDataSource.class);
+            assertThat(database).isInstanceOf(HikariDataSource.class);
             JdbcTemplate jdbc = new JdbcTemplate(database);
             jdbc.execute("CREATE TABLE item(id INT)");
             new TransactionTemplate(context.getBean(JtaTransactionManager.class)).executeWithoutResult(status -> {
@@ -274,7 +277,8 @@ class NemconAutoConfigurationIT {
         application
                 .withBean(JdbcConnectionDetails.class, () -> containerDetails(url("boot_container")))
                 .withPropertyValues("spring.datasource.url=" + url("boot_real"))
-                .run(context -> assertThat(new JdbcTemplate(context.getBean(NemconDataSource.class))
+                .run(context -> assertThat(new JdbcTemplate(
+                                        context.getBean(DataSource.class).unwrap(NemconDataSource.class))
                                 .queryForObject("SELECT DATABASE()", String.class))
                         .isEqualTo("BOOT_CONTAINER"));
     }
@@ -294,11 +298,40 @@ class NemconAutoConfigurationIT {
                 .withPropertyValues(
                         "spring.datasource.url=" + url("boot_ignored"),
                         "spring.datasource.hikari.minimum-idle=1",
+                        "nemcon.datasource.beside.url=" + url("boot_beside"),
                         "spring.datasource.tomcat.max-active=3",
                         "spring.jta.enabled=false")
                 .run(context -> assertThat(output)
                         .containsPattern("WARN.*spring.datasource.tomcat.max-active")
                         .containsPattern("WARN.*spring.jta.enabled"));
+    }
+
+    @Test
+    void aBeanOfTheApplicationCanPrepareThroughItsDriversXaDataSource() {
+        application
+                .withBean(
+                        "orderDataSource",
+                        DataSource.class,
+                        () -> new DriverManagerDataSource("jdbc:hsqldb:mem:boot_orders", "sa", ""))
+                .withBean(
+                        "stockDataSource",
+                        DataSource.class,
+                        () -> new DriverManagerDataSource("jdbc:hsqldb:mem:boot_stock", "sa", ""))
+                .withPropertyValues(
+                        "nemcon.datasource.orderdatasource.xa-data-source=org.hsqldb.jdbc.pool.JDBCXADataSource")
+                .run(context -> {
+                    List<JdbcTemplate> both = context.getBeansOfType(DataSource.class).values().stream()
+                            .map(JdbcTemplate::new)
+                            .toList();
+                    both.forEach(jdbc -> jdbc.execute("CREATE TABLE item(id INT)"));
+                    new TransactionTemplate(context.getBean(JtaTransactionManager.class))
+                            .executeWithoutResult(
+                                    status -> both.forEach(jdbc -> jdbc.update("INSERT INTO item VALUES (1)")));
+
+                    assertThat(both)
+                            .map(jdbc -> jdbc.queryForObject("SELECT COUNT(*) FROM item", Integer.class))
+                            .containsExactly(1, 1);
+                });
     }
 
     /** HSQLDB has no network timeout, and HikariCP closes a connection on which that is refused. */
@@ -307,7 +340,8 @@ class NemconAutoConfigurationIT {
         application
                 .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:boot_local")
                 .run(context -> {
-                    JdbcTemplate jdbc = new JdbcTemplate(context.getBean(NemconDataSource.class));
+                    JdbcTemplate jdbc =
+                            new JdbcTemplate(context.getBean(DataSource.class).unwrap(NemconDataSource.class));
                     jdbc.execute("CREATE TABLE item(id INT)");
                     TransactionTemplate transaction =
                             new TransactionTemplate(context.getBean(JtaTransactionManager.class));

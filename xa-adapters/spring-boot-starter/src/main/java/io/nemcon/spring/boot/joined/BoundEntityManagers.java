@@ -6,7 +6,9 @@ import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.Session;
+import org.hibernate.resource.jdbc.spi.JdbcSessionOwner;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.orm.jpa.DefaultJpaDialect;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
@@ -16,7 +18,9 @@ import org.springframework.orm.jpa.JpaDialect;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The entity managers that Spring has bound to the calling thread. Loaded only in applications with JPA. */
+/**
+ * The entity managers that Spring has bound to the calling thread, except {@link ScopedEntityManagers}. Loaded only in applications with JPA.
+ */
 final class BoundEntityManagers {
 
     private BoundEntityManagers() {}
@@ -59,6 +63,43 @@ final class BoundEntityManagers {
         }
     }
 
+    /**
+     * Throws if the transaction has changed entities of a unit that takes no part in it, which nothing would write. Only
+     * Hibernate can tell that.
+     */
+    static void requireNoLostChanges() {
+        for (Bound bound : all()) {
+            if (Jpa.HAS_HIBERNATE
+                    && !bound.usesJta()
+                    && TransactionSynchronizationManager.getResource(bound.factory())
+                            instanceof EntityManagerHolder holder
+                    && holder.isSynchronizedWithTransaction()
+                    && !bound.manager().isJoinedToTransaction()
+                    && HibernateSessions.isDirty(bound.manager())) {
+                throw new InvalidDataAccessApiUsageException(
+                        "This transaction has changed entities of a persistence unit"
+                                + " that does not use JTA, so they would not be written: " + bound.factory()
+                                + ". If the unit has a"
+                                + " transaction manager of its own, use that one, or set nemcon.transaction-managers=join. Otherwise"
+                                + " let its @Bean method return the LocalContainerEntityManagerFactoryBean itself.");
+            }
+        }
+    }
+
+    /**
+     * Does now what Hibernate would do at the commit, such as checking optimistic locks, which clearing the entity
+     * manager would drop.
+     */
+    static void finish(EntityManagerFactory factory, EntityManager manager) {
+        try {
+            if (Jpa.HAS_HIBERNATE && manager.isJoinedToTransaction()) {
+                HibernateSessions.beforeCompletion(manager);
+            }
+        } catch (RuntimeException failed) {
+            throw DataAccessUtils.translateIfNecessary(failed, new Bound(factory, manager).dialect());
+        }
+    }
+
     /** Whether one of them manages an entity. Only Hibernate can deny that. */
     static boolean mayHaveEntities() {
         return all().stream().anyMatch(bound -> mayHaveEntities(bound.manager()));
@@ -73,6 +114,16 @@ final class BoundEntityManagers {
         static boolean isEmpty(EntityManager manager) {
             return manager.getDelegate() instanceof Session session
                     && session.getStatistics().getEntityCount() == 0;
+        }
+
+        static boolean isDirty(EntityManager manager) {
+            return manager.getDelegate() instanceof Session session && session.isDirty();
+        }
+
+        static void beforeCompletion(EntityManager manager) {
+            if (manager.getDelegate() instanceof JdbcSessionOwner session) {
+                session.beforeTransactionCompletion();
+            }
         }
     }
 
@@ -98,7 +149,9 @@ final class BoundEntityManagers {
     private static List<Bound> all() {
         List<Bound> all = new ArrayList<>(1);
         TransactionSynchronizationManager.getResourceMap().forEach((key, value) -> {
-            if (key instanceof EntityManagerFactory factory && value instanceof EntityManagerHolder holder) {
+            if (key instanceof EntityManagerFactory factory
+                    && value instanceof EntityManagerHolder holder
+                    && !(holder instanceof BoundResource.Value)) {
                 EntityManager manager = managerOf(holder);
                 if (manager != null && manager.isOpen()) {
                     all.add(new Bound(factory, manager));

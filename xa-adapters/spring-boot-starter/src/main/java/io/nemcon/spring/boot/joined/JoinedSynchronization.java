@@ -4,9 +4,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,10 +31,6 @@ public final class JoinedSynchronization {
     private final TransactionManager transactions;
     private final Transaction transaction;
     private final CallResources resources;
-
-    /** Those whose {@code beforeCommit} has been called. */
-    private final Set<TransactionSynchronization> calledBeforeCommit =
-            Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ThreadState state = ThreadState.BEGUN;
     private @Nullable DefaultTransactionStatus outermostMethod;
@@ -89,7 +83,7 @@ public final class JoinedSynchronization {
     // ---- @Transactional methods
 
     /** Whether the entity managers last as long as the transaction. */
-    boolean sharesEntityManagers() {
+    public boolean sharesEntityManagers() {
         return resources.hasEntityManagers();
     }
 
@@ -115,20 +109,14 @@ public final class JoinedSynchronization {
         olderThanMethod = TransactionSynchronizationManager.getSynchronizations();
     }
 
-    /**
-     * Writes the entities of the outermost method. Its listeners may still change them before the commit, so those are
-     * called now. MyBatis is left out, because it would publish uncommitted rows in its second-level cache.
-     */
+    /** Writes the entities of the outermost method, after its listeners have had their say. */
     void flushEntities(boolean readOnly) {
         List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
         if (!Jpa.IS_PRESENT || sharesEntityManagers() || all.stream().noneMatch(BoundEntityManagers::areResetBy)) {
             return;
         }
         if (BoundEntityManagers.mayHaveEntities()) {
-            all.stream()
-                    .filter(one -> !olderThanMethod.contains(one)
-                            && !one.getClass().getName().startsWith("org.mybatis."))
-                    .forEach(one -> beforeCommit(one, readOnly));
+            Synchronizations.runBeforeCommitOfMethod(olderThanMethod, readOnly);
         }
         if (!readOnly) {
             BoundEntityManagers.flush();
@@ -145,25 +133,16 @@ public final class JoinedSynchronization {
         if (!Jpa.IS_PRESENT || sharesEntityManagers() || !TransactionSynchronizationManager.isSynchronizationActive()) {
             return;
         }
-        List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
-        if (all.stream().noneMatch(BoundEntityManagers::areResetBy)) {
+        List<TransactionSynchronization> ofEntityManagers = Synchronizations.remove(BoundEntityManagers::areResetBy);
+        if (ofEntityManagers.isEmpty()) {
             return;
         }
         BoundEntityManagers.disableFlushing();
-        TransactionSynchronizationManager.clearSynchronization();
-        TransactionSynchronizationManager.initSynchronization();
-        for (TransactionSynchronization one : all) {
-            if (BoundEntityManagers.areResetBy(one)) {
-                call(one, TransactionSynchronization::beforeCompletion);
-                call(
-                        one,
-                        ended -> ended.afterCompletion(
-                                succeeded
-                                        ? TransactionSynchronization.STATUS_COMMITTED
-                                        : TransactionSynchronization.STATUS_ROLLED_BACK));
-            } else {
-                TransactionSynchronizationManager.registerSynchronization(one);
-            }
+        int status =
+                succeeded ? TransactionSynchronization.STATUS_COMMITTED : TransactionSynchronization.STATUS_ROLLED_BACK;
+        for (TransactionSynchronization one : ofEntityManagers) {
+            call(one, TransactionSynchronization::beforeCompletion);
+            call(one, ended -> ended.afterCompletion(status));
         }
         BoundEntityManagers.disableFlushing();
     }
@@ -173,7 +152,7 @@ public final class JoinedSynchronization {
     /** Runs the callbacks before the commit. One that throws makes the transaction roll back. */
     void beforeCommit() {
         complete(resources, () -> {
-            TransactionSynchronizationManager.getSynchronizations().forEach(one -> beforeCommit(one, false));
+            TransactionSynchronizationManager.getSynchronizations().forEach(one -> one.beforeCommit(false));
             beforeCompletion();
         });
     }
@@ -209,12 +188,6 @@ public final class JoinedSynchronization {
         } finally {
             leave.run();
             ofThread.restore();
-        }
-    }
-
-    private void beforeCommit(TransactionSynchronization synchronization, boolean readOnly) {
-        if (calledBeforeCommit.add(synchronization)) {
-            synchronization.beforeCommit(readOnly);
         }
     }
 

@@ -65,6 +65,7 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
             warnOfIgnoredIsolation(definition);
             outermost = !joined.sharesEntityManagers();
         }
+        methodBegins(status, definition);
         if (!Jpa.IS_PRESENT || !outermost || !status.hasTransaction()) {
             return;
         }
@@ -78,6 +79,9 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
             doSetRollbackOnly(status);
         }
     }
+
+    /** Called for each method that has no savepoint, before open entity managers join its transaction. */
+    protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {}
 
     /** Without the caller's transaction, this method would begin one of its own, and get its isolation level. */
     private void warnOfIgnoredIsolation(TransactionDefinition definition) {
@@ -110,13 +114,41 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
     protected void prepareForCommit(DefaultTransactionStatus status) {
         super.prepareForCommit(status);
         JoinedSynchronization joined = JoinedSynchronization.current();
-        if (joined != null && joined.isOutermost(status)) {
+        boolean outermostOfCall = joined != null && joined.isOutermost(status);
+        boolean outermost = outermostOfCall || status.isNewSynchronization() && status.hasTransaction();
+        if (Jpa.IS_PRESENT && outermost && !status.isReadOnly() && !status.isGlobalRollbackOnly()) {
+            BoundEntityManagers.requireNoLostChanges();
+        }
+        if (joined != null && outermostOfCall) {
             if (!status.isGlobalRollbackOnly()) {
                 joined.flushEntities(status.isReadOnly());
             }
             endOutermostMethod(status, true);
         } else if (flushes(status) && !status.isReadOnly() && !status.isGlobalRollbackOnly()) {
             TransactionSynchronizationManager.registerSynchronization(new Flush(propagation.isJoined()));
+        }
+        if (status.isNewSynchronization() && status.hasTransaction() && !status.isNewTransaction()) {
+            TransactionSynchronizationManager.registerSynchronization(new Deferral(status.getTransaction()));
+        }
+    }
+
+    /**
+     * Leaves the callbacks after the commit to the transaction, if Spring did not begin that. Spring would also call
+     * {@code afterCommit} at the end of the method, whatever becomes of the transaction.
+     */
+    private final class Deferral implements TransactionSynchronization {
+        private final Object transaction;
+
+        Deferral(Object transaction) {
+            this.transaction = transaction;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            List<TransactionSynchronization> deferred = Synchronizations.remove(one -> !endsWithMethod(one));
+            if (!deferred.isEmpty()) {
+                registerAfterCompletionWithExistingTransaction(transaction, deferred);
+            }
         }
     }
 
@@ -170,6 +202,9 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
     }
 
     private boolean endsWithMethod(TransactionSynchronization synchronization) {
-        return synchronization instanceof Flush || (Jpa.IS_PRESENT && BoundEntityManagers.areResetBy(synchronization));
+        return synchronization instanceof Flush
+                || synchronization instanceof Deferral
+                || synchronization instanceof BoundResource
+                || (Jpa.IS_PRESENT && BoundEntityManagers.areResetBy(synchronization));
     }
 }

@@ -139,7 +139,29 @@ public final class RoutedDataSource {
             routes = new Routes(newTransaction && router.hasOwnTransaction());
             keep(routes);
         }
-        forgetKey();
+        noteKey(routes);
+    }
+
+    /**
+     * Notes the key with which a method begins whose own transaction manager would have taken a connection now. Returns
+     * what restores the earlier one.
+     */
+    public Runnable beginMethod() {
+        Routes routes = routes();
+        if (routes == null) {
+            return () -> {};
+        }
+        Route home = routes.home;
+        Route whileNoKey = routes.whileNoKey;
+        noteKey(routes);
+        return () -> {
+            routes.home = home;
+            routes.whileNoKey = whileNoKey;
+        };
+    }
+
+    private void noteKey(Routes routes) {
+        routes.whileNoKey = null;
         Route first = namedIfAny(routes);
         routes.whileNoKey = first != null && router.key() != null ? first : null;
         routes.home = behindLazyProxy ? null : first;

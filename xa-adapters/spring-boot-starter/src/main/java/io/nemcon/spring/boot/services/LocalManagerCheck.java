@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.transaction.JoiningManagers;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -22,12 +23,15 @@ record LocalManagerCheck(ListableBeanFactory beans) implements SmartInitializing
             return;
         }
         all.forEach((name, manager) -> {
-            if ((used == null || used.equals(manager)) && isForOneDatabase(manager)) {
+            if ((used == null || used.equals(manager))
+                    && isForOneDatabase(manager)
+                    && !JoiningManagers.hasJoined(manager)) {
                 throw new UnsafeBeanException(
                         "nemcon.services.join is set, but the transaction manager '" + name + "' is a "
                                 + manager.getClass().getName() + ". It commits each @Transactional method by itself, so"
                                 + " the work would stay if the caller rolls back.",
-                        "Remove the bean '" + name + "', so that Nemcon's transaction manager is used.");
+                        "Remove the bean '" + name
+                                + "', so that Nemcon's transaction manager is used, or set nemcon.transaction-managers=join.");
             }
         });
     }

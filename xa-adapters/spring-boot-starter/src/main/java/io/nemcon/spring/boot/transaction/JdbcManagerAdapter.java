@@ -13,25 +13,19 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
- * Nemcon's transaction manager under the class of the one that Spring Boot would have created, for beans that ask for
- * that class, as Spring Batch's guides do. The public methods of a transaction manager are final, so each of its steps
+ * Nemcon's transaction manager under the class of a JDBC manager: that of the application, or the one that Spring Boot
+ * would have created, for which Spring Batch's guides ask. The public methods of a transaction manager are final, so each of its steps
  * is forwarded. Thread-safe.
  */
 @SuppressWarnings("serial") // like the manager that it forwards to
-public final class JdbcManagerAdapter extends JdbcTransactionManager {
+public final class JdbcManagerAdapter extends JdbcTransactionManager implements ManagerAdapter {
 
     private final SpringTransactionManager manager;
 
-    private JdbcManagerAdapter(SpringTransactionManager manager, @Nullable DataSource source) {
+    JdbcManagerAdapter(SpringTransactionManager manager, @Nullable DataSource source) {
         this.manager = manager;
         setDataSource(source);
-        setTransactionExecutionListeners(manager.getTransactionExecutionListeners());
-        setTransactionSynchronization(manager.getTransactionSynchronization());
-        setRollbackOnCommitFailure(manager.isRollbackOnCommitFailure());
-        setValidateExistingTransaction(manager.isValidateExistingTransaction());
-        setNestedTransactionAllowed(manager.isNestedTransactionAllowed());
-        setGlobalRollbackOnParticipationFailure(manager.isGlobalRollbackOnParticipationFailure());
-        setFailEarlyOnGlobalRollbackOnly(manager.isFailEarlyOnGlobalRollbackOnly());
+        ManagerAdapter.copySettings(manager, this);
     }
 
     /**
@@ -48,6 +42,11 @@ public final class JdbcManagerAdapter extends JdbcTransactionManager {
                     : null;
             beans.registerResolvableDependency(DataSourceTransactionManager.class, adapter);
         }
+    }
+
+    @Override
+    public SpringTransactionManager manager() {
+        return manager;
     }
 
     @Override

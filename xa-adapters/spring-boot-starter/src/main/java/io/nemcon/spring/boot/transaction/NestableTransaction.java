@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.joined.BoundResource;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.sql.SQLException;
@@ -27,10 +28,16 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
     private static final String JPA_UNIT = "jakarta.persistence.EntityManagerFactory";
 
     private final Supplier<TransactionControl> control;
+    private final MethodScope scope = new MethodScope();
 
     NestableTransaction(UserTransaction userTransaction, Supplier<TransactionControl> control) {
         super(userTransaction);
         this.control = control;
+    }
+
+    /** Spring creates one of these for each transactional method. */
+    MethodScope scope() {
+        return scope;
     }
 
     @Override
@@ -71,8 +78,10 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
 
     /** Goes by name, because the application may have no JPA. */
     private static boolean usesJpa() {
-        return TransactionSynchronizationManager.getResourceMap().keySet().stream()
-                .flatMap(resource -> ClassUtils.getAllInterfacesAsSet(resource).stream())
+        return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .filter(bound -> !(bound.getValue() instanceof BoundResource.Value value)
+                        || value.owner().holdsEntities())
+                .flatMap(bound -> ClassUtils.getAllInterfacesAsSet(bound.getKey()).stream())
                 .anyMatch(NestableTransaction::isJpaUnit);
     }
 

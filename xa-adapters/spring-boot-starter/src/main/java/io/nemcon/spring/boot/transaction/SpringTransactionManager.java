@@ -5,6 +5,7 @@ import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
+import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
 import jakarta.transaction.NotSupportedException;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.jta.JtaTransactionObject;
@@ -35,6 +37,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient Nemcon nemcon;
     private final transient CommitFailures failures;
     private final transient Routers routers;
+    private final transient SharedConnections connections;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
@@ -43,6 +46,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         this.nemcon = nemcon;
         this.failures = new CommitFailures(beans);
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
+        this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
         setAllowCustomIsolationLevels(true);
     }
 
@@ -74,22 +78,54 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         JoinedSynchronization joined = JoinedSynchronization.current();
         if (status.isNewSynchronization() || (joined != null && joined.isOutermost(status))) {
             routers.begin(status.isNewTransaction());
+            connections.bindStandIns(MethodScope.ownerFor(status));
+            bindTenantOfPrimaryUnit(status);
         } else {
             routers.participate();
         }
     }
 
+    /** Without Nemcon this manager would be that of the primary persistence unit. */
+    void bindTenantOfPrimaryUnit(DefaultTransactionStatus status) {
+        connections.bindTenant(null, MethodScope.ownerFor(status));
+    }
+
+    /** Spring does not roll back after every kind of exception, so a method that fails here is ended here. */
     @Override
     protected void prepareForCommit(DefaultTransactionStatus status) {
-        super.prepareForCommit(status);
-        if (status.isNewTransaction() && status.isReadOnly()) {
-            lazyProxies.warnOfUnusedReadOnlySource();
+        if (status.isNewTransaction() || !status.hasTransaction()) {
+            super.prepareForCommit(status);
+            if (status.isNewTransaction() && status.isReadOnly()) {
+                lazyProxies.warnOfUnusedReadOnlySource();
+            }
+            return;
         }
+        MethodScope scope = MethodScope.of(status);
+        try {
+            if (!status.isGlobalRollbackOnly()) {
+                scope.writeChanges();
+            }
+            super.prepareForCommit(status);
+        } catch (TransactionException failed) {
+            doSetRollbackOnly(status);
+            throw failed;
+        }
+        scope.end(true);
     }
 
     /** A method that fails inside a nested transaction spoils only that one. */
     @Override
     protected void doSetRollbackOnly(DefaultTransactionStatus status) {
+        try {
+            markRollbackOnly(status);
+        } finally {
+            if (!status.isNewTransaction()) {
+                MethodScope.of(status).end(false);
+            }
+        }
+    }
+
+    private void markRollbackOnly(DefaultTransactionStatus status) {
         if (nemcon.synchronizationRegistry().getTransactionStatus() != Status.STATUS_ACTIVE) {
             super.doSetRollbackOnly(status);
         } else if (control().isJoined()) {
@@ -140,11 +176,15 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     @Override
     protected void doCleanupAfterCompletion(Object transaction) {
-        routers.afterCallbacks(transaction);
-        super.doCleanupAfterCompletion(transaction);
+        try {
+            MethodScope.of(transaction).end(true);
+        } finally {
+            routers.afterCallbacks(transaction);
+            super.doCleanupAfterCompletion(transaction);
+        }
     }
 
-    // ---- overridden only so that JdbcManagerAdapter may call them
+    // ---- overridden only so that the adapters may call them
 
     @Override
     protected Object doGetTransaction() {
@@ -179,7 +219,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     // ---- the transaction of this thread
 
-    private TransactionControl control() {
+    final TransactionControl control() {
         Transaction current = current();
         if (current == null) {
             throw new IllegalTransactionStateException("this thread has no transaction");
@@ -187,7 +227,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         return TransactionControl.of(current);
     }
 
-    private @Nullable Transaction current() {
+    final @Nullable Transaction current() {
         try {
             return nemcon.transactionManager().getTransaction();
         } catch (SystemException failed) {

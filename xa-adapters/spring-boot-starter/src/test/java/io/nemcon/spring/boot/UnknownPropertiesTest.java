@@ -1,0 +1,112 @@
+package io.nemcon.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.nemcon.client.NemconConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+class UnknownPropertiesTest {
+
+    private static Set<String> ofFile(String name) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("file", Map.of(name, "1")));
+        ConfigurationPropertySources.attach(environment);
+        return UnknownProperties.find(environment);
+    }
+
+    private static Set<String> ofVariable(String name) {
+        StandardEnvironment environment = new StandardEnvironment();
+        String source = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment
+                .getPropertySources()
+                .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, "1")));
+        ConfigurationPropertySources.attach(environment);
+        return UnknownProperties.find(environment);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nemcon.group.nodes, nemcon.group",
+        "nemcon.service.called, nemcon.services.called",
+        "nemcon.session-tll, nemcon.session-ttl",
+        "nemcon.jms.max-conections, nemcon.jms.max-connections",
+        "nemcon.datasource.orders.user-nme, nemcon.datasource.orders.username",
+        "nemcon.datasource.orders.hikari.max-pool-size, nemcon.datasource.orders.hikari.maximum-pool-size"
+    })
+    void anUnknownPropertyIsReportedWithTheNearestOne(String given, String nearest) {
+        assertThat(ofFile(given)).singleElement().asString().contains(given).endsWith(nearest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "nemcon.sessionTtl",
+                "nemcon.services.called[0]",
+                "nemcon.outbox.settings.bootstrap.servers",
+                "nemcon.datasource.Orders.hikari.data-source-properties.ssl",
+                "nemcon.datasource.orders.liquibase.change-log",
+                "nemcon.datasource.orders.flyway.locations",
+                "nemcon.locks.require-group",
+                "nemcon.discovery.metadata.zone"
+            })
+    void aKnownPropertyIsNotReported(String given) {
+        assertThat(ofFile(given)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NEMCON_GROUP_NODES, 1",
+        "NEMCON_GROPU, 1",
+        "NEMCON_SECRET_FILE, 0",
+        "NEMCON_DATASOURCE_ORDERS_URL, 0",
+        "NEMCON_JAVA_OPTS, 0",
+        "NEMCON_SERVICE_HOST, 0"
+    })
+    void aVariableIsReportedOnlyIfItWasMeantAsAProperty(String name, int reports) {
+        assertThat(ofVariable(name)).hasSize(reports);
+    }
+
+    @Test
+    void everySettingOfTheClientHasAProperty() {
+        Set<String> notForApplications = Set.of("kind", "metrics");
+
+        assertThat(List.of(NemconConfig.class.getRecordComponents()))
+                .map(setting -> setting.getName().equals("endpoints") ? "group" : setting.getName())
+                .filteredOn(name -> !notForApplications.contains(name))
+                .allSatisfy(name -> assertThat(ofFile("nemcon." + name)).isEmpty());
+    }
+
+    @Test
+    void aValueThatIsOutOfRangeIsReportedWithItsProperty() {
+        NemconProperties properties = new NemconProperties();
+        properties.setInMemory(true);
+        properties.setSessionTtl(Duration.ofSeconds(3));
+        assertThat(properties.config("shop", () -> Path.of("unused")).sessionTtl())
+                .hasSeconds(3);
+
+        properties.setBranchesMax(0);
+        assertThatThrownBy(() -> properties.config("shop", () -> Path.of("unused")))
+                .hasMessageStartingWith("nemcon.branches-max: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.7.18, true", "3.1.12, true", "3.2.0, false", "3.10.1, false", "4.0.0, false", "null, false"})
+    void aSpringBootThatIsTooOldIsRefused(String version, boolean refused) {
+        assertThat(catchThrowable(() -> SpringBootVersionCheck.require(version)) != null)
+                .isEqualTo(refused);
+    }
+}
