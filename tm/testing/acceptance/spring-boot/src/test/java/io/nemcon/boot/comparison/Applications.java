@@ -68,7 +68,7 @@ final class Applications {
     private static String emptyDatabase(String name) {
         String url = SERVER.url("shop", name);
         JdbcTemplate owner = new JdbcTemplate(new DriverManagerDataSource(url));
-        owner.execute("drop table if exists sale");
+        owner.execute("drop schema if exists north cascade; drop table if exists sale");
         owner.execute("create table sale (id int primary key, version int not null default 0, price int not null"
                 + " default 0, receipt int unique deferrable initially deferred)");
         return url;

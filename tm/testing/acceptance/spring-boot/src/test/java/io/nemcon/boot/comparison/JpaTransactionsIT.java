@@ -10,14 +10,21 @@ import io.nemcon.boot.comparison.Comparison.Result;
 import io.nemcon.boot.comparison.Comparison.Run;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.transaction.UserTransaction;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -26,10 +33,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.orm.ObjectOptimisticLockingFailureException;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -70,7 +80,7 @@ class JpaTransactionsIT {
         }
     }
 
-    private static LocalContainerEntityManagerFactoryBean unit(DataSource source) {
+    static LocalContainerEntityManagerFactoryBean unit(DataSource source) {
         LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
         unit.setDataSource(source);
         unit.setPackagesToScan(Sale.class.getPackageName());
@@ -78,9 +88,33 @@ class JpaTransactionsIT {
         return unit;
     }
 
-    private static EntityManager entities(Run run) {
+    static EntityManager entities(Run run) {
         return SharedEntityManagerCreator.createSharedEntityManager(
                 run.application().getBean(EntityManagerFactory.class));
+    }
+
+    /** Does what the interceptor of open-in-view does around a request. */
+    static <T> T inView(EntityManagerFactory unit, Supplier<T> request) {
+        try (EntityManager ofView = unit.createEntityManager()) {
+            TransactionSynchronizationManager.bindResource(unit, new EntityManagerHolder(ofView));
+            try {
+                return request.get();
+            } finally {
+                assertThat(((EntityManagerHolder) TransactionSynchronizationManager.unbindResource(unit))
+                                .getEntityManager())
+                        .isSameAs(ofView);
+            }
+        }
+    }
+
+    private static String sellByOwnCommit(Run run, int id) {
+        try (EntityManager own =
+                run.application().getBean(EntityManagerFactory.class).createEntityManager()) {
+            own.getTransaction().begin();
+            own.persist(new Sale(id));
+            own.getTransaction().commit();
+            return "done";
+        }
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -151,6 +185,95 @@ class JpaTransactionsIT {
                 }));
                 return entities(run).createQuery("select count(s) from Sale s").getSingleResult();
             }));
+        }
+
+        @Test
+        void workOnTheSessionsConnectionIsPartOfTheTransaction() {
+            both.expect(List.of(1, 1), List.of(), run -> run.transaction().execute(status -> {
+                status.setRollbackOnly();
+                int inserted = entities(run).unwrap(Session.class).doReturningWork(connection -> {
+                    try (Statement statement = connection.createStatement()) {
+                        return statement.executeUpdate("insert into sale (id) values (1)");
+                    }
+                });
+                return List.of(inserted, run.jdbc().queryForObject("select count(*) from sale", Integer.class));
+            }));
+        }
+
+        @Test
+        void openInViewWritesOnlyInTransactionsThatMayWrite() {
+            both.expect("done", List.of("1:5"), run -> {
+                run.sell(1);
+                return inView(run.application().getBean(EntityManagerFactory.class), () -> {
+                    Sale sale = entities(run).find(Sale.class, 1);
+                    run.in(PROPAGATION_REQUIRED, status -> entities(run).find(Sale.class, 1).price = 5);
+                    sale.price = 9;
+                    return "done";
+                });
+            });
+        }
+
+        @Test
+        void anEntityManagerOfTheApplicationCommitsByItselfOutsideOfTransactions() {
+            both.expect("done", List.of("1:0"), run -> sellByOwnCommit(run, 1));
+        }
+
+        @Test
+        void itsCommitInsideATransactionIsRefusedWithNemcon() {
+            Comparison.Scenario inside = run -> run.in(PROPAGATION_REQUIRED, status -> {
+                sellByOwnCommit(run, 1);
+                status.setRollbackOnly();
+            });
+
+            assertThat(Comparison.play(both.without(), inside)).isEqualTo(new Result("done", List.of("1:0")));
+            assertThatThrownBy(() -> inside.play(new Run(both.with())))
+                    .hasStackTraceContaining("cannot commit by itself");
+        }
+
+        @Test
+        void aPrivateJdbcManagerWorksOutsideOfTransactionsAndIsRefusedInside() {
+            Comparison.Scenario privately = run -> {
+                new TransactionTemplate(new DataSourceTransactionManager(
+                                run.application().getBean(DataSource.class)))
+                        .executeWithoutResult(status -> run.sell(1));
+                return "done";
+            };
+            both.expect("done", List.of("1:0"), privately);
+
+            assertThat(Comparison.play(both.with(), run -> run.in(PROPAGATION_REQUIRED, status -> privately.play(run))))
+                    .isEqualTo(new Result(TransactionSystemException.class, List.of()));
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
+        void underUserTransactionCallbacksFollowTheRealOutcome(boolean commits) throws Exception {
+            Run run = new Run(both.with());
+            run.outside().execute("delete from sale");
+            List<String> calls = new ArrayList<>();
+            UserTransaction transaction = both.with().getBean(UserTransaction.class);
+            transaction.begin();
+            run.in(PROPAGATION_REQUIRED, status -> {
+                entities(run).persist(new Sale(1));
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        calls.add("afterCommit sees " + Applications.sales(both.with(), "first"));
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        calls.add("status " + status);
+                    }
+                });
+            });
+            assertThat(calls).isEmpty();
+            if (commits) {
+                transaction.commit();
+            } else {
+                transaction.rollback();
+            }
+
+            assertThat(calls).isEqualTo(commits ? List.of("afterCommit sees [1:0]", "status 0") : List.of("status 1"));
         }
 
         /** A difference that the manual names: lazy associations can't be loaded there. */
