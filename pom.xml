@@ -464,6 +464,7 @@
         <module>tm/testing/acceptance/services-boot-4</module>
         <module>tm/testing/acceptance/spring-boot</module>
         <module>tm/testing/acceptance/spring-boot-4</module>
+        <module>tm/testing/acceptance/spring-boot-oldest</module>
         <module>tm/testing/acceptance/discovery</module>
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
