@@ -338,6 +338,11 @@ public final class CrashPoints {
                     COORDINATOR_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_STANDING_ASKED,
+                    AGENT_PACKAGE + "RestoreDetector.isReplaceable",
+                    1,
+                    COORDINATOR_DOWN),
+            before(
+                    CrashPoint.AGENT_BEFORE_STANDING_ASKED,
                     AGENT_PACKAGE + "RestoreDetector.findOpenRestoreIncident",
                     1,
                     COORDINATOR_DOWN),
