@@ -51,7 +51,6 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
 
     private final String name;
     private final LocalContainerEntityManagerFactoryBean bean;
-    private final ListableBeanFactory beans;
     private final Nemcon nemcon;
     private final Enlistments enlistments;
     private final SharedConnections shared;
@@ -68,7 +67,6 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
             Enlistments enlistments) {
         this.name = name;
         this.bean = bean;
-        this.beans = beans;
         this.nemcon = beans.getBean(Nemcon.class);
         this.enlistments = enlistments;
         this.shared = beans.getBean(SharedConnections.class);

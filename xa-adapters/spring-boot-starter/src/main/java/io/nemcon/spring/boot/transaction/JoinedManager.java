@@ -92,6 +92,7 @@ final class JoinedManager extends SpringTransactionManager {
 
     @Override
     protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
+        super.methodBegins(status, definition);
         Transaction transaction = status.hasTransaction() ? current() : null;
         if (transaction == null || status.isNewTransaction()) {
             enter(members, status, definition, transaction);

@@ -75,13 +75,23 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
         }
-        JoinedSynchronization joined = JoinedSynchronization.current();
-        if (status.isNewSynchronization() || (joined != null && joined.isOutermost(status))) {
+        if (isOutermost(status)) {
             routers.begin(status.isNewTransaction());
-            connections.bindStandIns(MethodScope.ownerFor(status));
             bindTenantOfPrimaryUnit(status);
         } else {
             routers.participate();
+        }
+    }
+
+    private static boolean isOutermost(DefaultTransactionStatus status) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        return status.isNewSynchronization() || (joined != null && joined.isOutermost(status));
+    }
+
+    @Override
+    protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
+        if (status.hasTransaction() && isOutermost(status)) {
+            connections.bindStandIns(MethodScope.ownerFor(status));
         }
     }
 

@@ -4,7 +4,6 @@ import static io.nemcon.boot.comparison.JpaTransactionsIT.inView;
 import static io.nemcon.boot.comparison.JpaTransactionsIT.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.springframework.transaction.TransactionDefinition.ISOLATION_SERIALIZABLE;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
@@ -12,12 +11,21 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import io.nemcon.boot.comparison.Comparison.Result;
 import io.nemcon.boot.comparison.Comparison.Run;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.server.TmServer;
+import io.nemcon.server.config.NodeConfig;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.LockModeType;
 import jakarta.transaction.UserTransaction;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -29,6 +37,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +51,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.data.transaction.ChainedTransactionManager;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -200,10 +210,11 @@ class JoinedManagersIT {
     @ValueSource(ints = {PROPAGATION_REQUIRED, PROPAGATION_REQUIRES_NEW})
     void aChainCommitsNothingIfItsLastCommitFails(int propagation) {
         Comparison.Scenario scenario = run -> {
-            catchThrowable(() -> in(run, "chain", propagation, status -> {
-                entities(run, "second").persist(new Sale(1));
-                jdbc(run, "first").update("insert into sale (id, receipt) values (1, 7), (2, 7)");
-            }));
+            assertThatThrownBy(() -> in(run, "chain", propagation, status -> {
+                        entities(run, "second").persist(new Sale(1));
+                        jdbc(run, "first").update("insert into sale (id, receipt) values (1, 7), (2, 7)");
+                    }))
+                    .hasStackTraceContaining("duplicate key");
             return in(
                     run,
                     "chain",
@@ -391,6 +402,62 @@ class JoinedManagersIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"method", "transaction"})
+    void methodsOfACalledServiceTakePartInTheCallersTransaction(String persistenceContext, @TempDir Path folder)
+            throws Exception {
+        String group = FreePorts.address();
+        try (TmServer node = new TmServer(
+                NodeConfig.read(null, Map.of(), List.of("node.listen=" + group, "data.folder=" + folder)), "test")) {
+            node.start();
+            try (Nemcon caller = Nemcon.open(NemconConfig.group(group).requestTimeout(Duration.ofSeconds(60)));
+                    ConfigurableApplicationContext service = Applications.start(
+                            Shop.class,
+                            true,
+                            "nemcon.group=" + group,
+                            "nemcon.transaction-managers=join",
+                            "nemcon.services.join=supported",
+                            "nemcon.services.persistence-context=" + persistenceContext)) {
+                Run run = new Run(service);
+                for (boolean commits : List.of(false, true)) {
+                    caller.userTransaction().begin();
+                    serve(
+                            service,
+                            caller,
+                            () -> in(
+                                    run,
+                                    "first",
+                                    outer -> DATABASES.forEach(
+                                            database -> in(run, database, inner -> entities(run, database)
+                                                    .persist(new Sale(1))))));
+                    serve(
+                            service,
+                            caller,
+                            () -> in(run, "second", status -> entities(run, "second")
+                                    .find(Sale.class, 1)
+                                    .price++));
+                    if (commits) {
+                        caller.userTransaction().commit();
+                    } else {
+                        caller.userTransaction().rollback();
+                    }
+
+                    assertThat(Applications.sales(service, "first")).isEqualTo(commits ? List.of("1:0") : List.of());
+                    assertThat(Applications.sales(service, "second")).isEqualTo(commits ? List.of("1:1") : List.of());
+                }
+            }
+        }
+    }
+
+    private static void serve(ConfigurableApplicationContext service, Nemcon caller, Runnable call) {
+        try (JoinedScope scope = service.getBean(Nemcon.class)
+                .propagation()
+                .join(caller.propagation().require())) {
+            call.run();
+        }
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    }
+
     /** A transactional method that sells in its own database and calls others. */
     private record Call(String database, int propagation, boolean readOnly, boolean byJpa, int sale, List<Call> inner) {
 
@@ -463,6 +530,43 @@ class JoinedManagersIT {
             }
         }
         assertThat(compared).isGreaterThan(40);
+    }
+
+    /** Its data sources are no beans. */
+    @EnableAutoConfiguration
+    static class PrivateDataSources {
+        @Bean
+        DataSourceTransactionManager firstManager(@Value("${first.url}") String url) {
+            return new DataSourceTransactionManager(new DriverManagerDataSource(url));
+        }
+
+        @Bean
+        DataSourceTransactionManager secondManager(@Value("${second.url}") String url) {
+            return new DataSourceTransactionManager(new DriverManagerDataSource(url));
+        }
+    }
+
+    @Test
+    void aDataSourceThatOnlyItsManagerKnowsTakesPartToo() {
+        try (ConfigurableApplicationContext shop = Applications.start(
+                PrivateDataSources.class, true, Applications.WITHOUT_JPA, "nemcon.transaction-managers=join")) {
+            Run run = new Run(shop);
+            JdbcTemplate first = new JdbcTemplate(shop.getBean("firstManager", DataSourceTransactionManager.class)
+                    .getDataSource());
+
+            in(run, "second", outer -> {
+                in(run, "first", inner -> {
+                    first.update("insert into sale (id) values (1)");
+                    in(run, "second", PROPAGATION_REQUIRES_NEW, own -> assertThatThrownBy(
+                                    () -> first.update("insert into sale (id) values (2)"))
+                            .hasStackTraceContaining("'firstManager' was suspended"));
+                });
+                outer.setRollbackOnly();
+            });
+            in(run, "first", status -> first.update("insert into sale (id) values (3)"));
+
+            assertThat(Applications.sales(shop, "first")).containsExactly("3:0");
+        }
     }
 
     @EnableAutoConfiguration
