@@ -86,7 +86,9 @@ final class DatabaseAccess implements AutoCloseable {
                             + missing.getMessage() + "); use a current version of the driver",
                     missing);
         } catch (SQLException e) {
-            if (source != null || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
+            if (source != null
+                    || wrapper != null
+                    || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
                 throw e;
             }
             settings = declared;
@@ -216,7 +218,7 @@ final class DatabaseAccess implements AutoCloseable {
                 + ". With mode(Mode.LOCAL) any JDBC database can take part through its local transactions. A wrapping"
                 + " driver has to be on the class path, and its connections have to unwrap to those of the database's"
                 + " driver. A database without an adapter can also take part through its driver's XADataSource:"
-                + " pass it to xaDataSource(...)";
+                + " pass it to xaDataSource(...). In Spring Boot these are the properties mode and xa-data-source";
     }
 
     private void chooseMode(String obstacle) throws SQLException {

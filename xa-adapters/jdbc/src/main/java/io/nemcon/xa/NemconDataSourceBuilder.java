@@ -12,6 +12,7 @@ import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.pool.ApplicationSource;
+import io.nemcon.xa.redo.RedoSettings;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -183,7 +184,7 @@ public final class NemconDataSourceBuilder {
      * effect with a group, or with {@link io.nemcon.client.DecidedBy#GROUP}. Default: false.
      *
      * <p>Unless a {@link #mode} is set, the database is in local mode if two-phase mode needs a privilege or restricts
-     * its transactions. In local mode a schema change may then commit a transaction that has no lock and no outbox
+     * its transactions, and if it has no redo log and no {@link #onePhaseWitness}. In local mode a schema change may then commit a transaction that has no lock and no outbox
      * message, as it does with the plain driver.
      */
     public NemconDataSourceBuilder onlyResource(boolean only) {
@@ -335,7 +336,7 @@ public final class NemconDataSourceBuilder {
         DatabaseAdapter adapter = loginKnown ? adapter(pool.url()) : null;
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
-            if (onlyResource && registrar.hasEmbeddedLedger()) {
+            if (onlyResource && registrar.hasEmbeddedLedger() && !needsTwoPhaseAlone(adapter)) {
                 properties.put(AdapterSettings.ONLY_RESOURCE, "true");
             }
         }
@@ -348,6 +349,15 @@ public final class NemconDataSourceBuilder {
                 answerTimeout,
                 onePhaseWitness);
         return new DatabaseAccess(adapter, declared, pool, given, applicationPool != null);
+    }
+
+    /** Whether a setting would be lost in local mode, or would reach a driver that fails on it. */
+    private boolean needsTwoPhaseAlone(@Nullable DatabaseAdapter adapter) {
+        boolean hidesPoolProperties = adapter != null
+                && !adapter.takesPoolProperties()
+                && !poolConfig.getDataSourceProperties().isEmpty();
+        return !properties.containsKey(Mode.PROPERTY)
+                && (onePhaseWitness || RedoSettings.of(properties) != null || hidesPoolProperties);
     }
 
     private @Nullable ApplicationSource applicationSource() throws SQLException {

@@ -59,8 +59,9 @@ final class ConfiguredDatabases {
             OnlyResource onlyResource) {
         this.onlyResource = onlyResource;
         this.hasBootsPool = OwnDataSources.isSpringBoots(onlyResource.beans(), OnlyDatabase.BEAN)
-                && PropertyNames.below(environment, NamedDatabases.prefixOf(OnlyDatabase.BEAN))
-                        .isEmpty();
+                && (environment.containsProperty(OnlyDatabase.PREFIX + ".mode")
+                        || PropertyNames.below(environment, NamedDatabases.prefixOf(OnlyDatabase.BEAN))
+                                .isEmpty());
         this.nemcon = nemcon;
         this.binder = Binder.get(environment);
         this.migrations = migrations;

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
-import io.nemcon.client.DecidedBy;
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.client.Nemcon;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -21,8 +22,10 @@ record OnlyResource(ConfigurableListableBeanFactory beans, Environment environme
 
     boolean is(String resource) {
         Binder properties = Binder.get(environment);
-        if (properties.bind("nemcon.group", String.class).isBound()
-                || properties.bind("nemcon.decided-by", DecidedBy.class).orElse(DecidedBy.AUTO) != DecidedBy.AUTO
+        Nemcon nemcon = beans.getBean(Nemcon.class);
+        if (!ParticipantAgent.of(nemcon).hasEmbeddedLedger()
+                || !nemcon.enlister().databasesDecide()
+                || !PropertyNames.below(environment, "nemcon.services").isEmpty()
                 || BROKERS.stream().anyMatch(this::hasBeanOf)) {
             return false;
         }

@@ -51,7 +51,7 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
             return bean;
         }
         // Spring Boot's pool takes part in the transactions of UserTransaction even beside the application's managers.
-        if (!isNemconInCharge() && !isSpringBoots(beans, name)) {
+        if (!isNemconInCharge() && !(isSpringBoots(beans, name) && !isFromJndi(name))) {
             if (!DataSourceEnlister.isEnlisted(source)) {
                 left.add(name);
             }
@@ -133,6 +133,11 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
                     () -> DataSourceEnlister.databaseOf(beans.getBean(OnlyDatabase.BEAN, DataSource.class));
             beans.registerResolvableDependency(NemconDataSource.class, database);
         }
+    }
+
+    private boolean isFromJndi(String name) {
+        return String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+                .contains("Jndi");
     }
 
     /** Whether this is the bean that Spring Boot creates from {@code spring.datasource}. */

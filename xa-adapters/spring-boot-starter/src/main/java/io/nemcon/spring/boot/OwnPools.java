@@ -44,7 +44,7 @@ record OwnPools(ConfiguredDatabases databases) {
         DatabaseProperties wanted = databases.propertiesOf(prefix);
         boolean needsOwnConnections = adapter != null
                 && !adapter.worksOnApplicationPool(url)
-                && !(allowsLocalMode(prefix) && databases.isOnlyResource(resource) && ServerLists.of(url) == null);
+                && !(allowsLocalMode(prefix) && databases.isOnlyResource(resource) && hasOnlyLogin(login, wanted));
         boolean hasSettingsForOwnPool = wanted.getXaDataSource() != null
                 || prefix.equals(OnlyDatabase.PREFIX) && !wanted.getProperties().isEmpty();
         if (needsOwnConnections || hasSettingsForOwnPool) {
@@ -65,6 +65,14 @@ record OwnPools(ConfiguredDatabases databases) {
             }
             throw refused;
         }
+    }
+
+    /** Whether the only database of an application can be in local mode on its pool without losing a setting. */
+    private static boolean hasOnlyLogin(HikariConfig login, DatabaseProperties wanted) {
+        return ServerLists.of(Adapters.direct(login.getJdbcUrl())) == null
+                && login.getDataSourceProperties().isEmpty()
+                && wanted.getProperties().isEmpty()
+                && !wanted.isOnePhaseWitness();
     }
 
     /** Druid decrypts its password when it starts. By default it waits for a connection without a limit. */

@@ -240,12 +240,14 @@ class DruidIT {
     }
 
     @Test
-    void aReplicaIsRefusedWithTheRemedyForAReplica() {
+    void aReplicaBesideAnotherDatabaseIsRefusedWithTheRemedyForAReplica() {
         create(Database.MYSQL);
         Database.MYSQL.admin().execute("set global read_only = on");
         try {
-            assertThatThrownBy(
-                            () -> new Shop(true, Shop.Access.JDBC_TEMPLATE, Map.of("dataSource", Pools.hikari(first))))
+            assertThatThrownBy(() -> new Shop(
+                            true,
+                            Shop.Access.JDBC_TEMPLATE,
+                            Map.of("dataSource", Pools.hikari(first), "stock", Pools.hikari(second))))
                     .rootCause()
                     .hasMessageContainingAll("is read-only", "enlist=false")
                     .hasMessageNotContaining("read_only = OFF");

@@ -237,6 +237,21 @@ class OneDatabaseIT {
         }
     }
 
+    /** The first is meant for the database that H2 replaces in a test. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.datasource.hikari.data-source-properties.reWriteBatchedInserts=true",
+                "spring.datasource.one-phase-witness=true",
+                "nemcon.decided-by=group"
+            })
+    void aSettingThatLocalModeWouldNotHonourKeepsTwoPhaseMode(String setting) {
+        try (ConfigurableApplicationContext application = start("jdbc:h2:mem:settings", setting)) {
+            assertThatThrownBy(() -> inTransaction(application, jdbc -> jdbc.execute("create table item (id int)")))
+                    .hasStackTraceContaining("H2 commits what was done before it");
+        }
+    }
+
     @Test
     void anUnknownPropertyIsReportedWithTheNearestOne(CapturedOutput output) {
         start("jdbc:h2:mem:properties", "nemcon.group.nodes=tm1:7650").close();
