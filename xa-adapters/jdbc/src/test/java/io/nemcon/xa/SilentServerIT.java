@@ -35,6 +35,7 @@ class SilentServerIT {
                             new FakeTransactions(), new FakeRegistrar(), "orders")
                     .url(url.replace("PORT", String.valueOf(silent.getLocalPort())))
                     .user("app")
+                    .connectionTimeout(LIMIT)
                     .verifyTimeout(LIMIT);
             long beganNs = System.nanoTime();
 
