@@ -269,7 +269,11 @@ class LastResourceOnPostgresIT {
     @Test
     void applicationPoolOnDatabaseUnknownToCoordinatorCommitsWithoutCommitMarker() throws Exception {
         TestPostgres.resetDatabase("known_before");
-        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+        // A ledger with only one resource would accept the new database.
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory());
+                NemconDataSource stock = NemconDataSource.builder(nemcon, "stock")
+                        .url("jdbc:h2:mem:stock_beside_orders")
+                        .build()) {
             PGSimpleDataSource before = new PGSimpleDataSource();
             before.setUrl(TestPostgres.ownerUrl("known_before", TestPostgres.port()));
             try (NemconDataSource first = NemconDataSource.builder(nemcon, "orders")
