@@ -22,6 +22,10 @@ final class WriteGuard implements InvocationHandler {
             "(?:[\\s(]|/\\*.*?\\*/|--[^\\n]*\\n)*+(?:select|with|values|show|table|explain)\\b",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
+    /** A change within a query, as in {@code FINAL TABLE (INSERT ...)}, or after a common table expression. */
+    private static final Pattern NESTED_CHANGE = Pattern.compile(
+            "(?:[()]|\\banalyze\\s)\\s*(?:insert|update|delete|merge)\\s+[^\\s(]", Pattern.CASE_INSENSITIVE);
+
     private final Object target;
     private final Connection connection;
     private final String refusal;
@@ -62,7 +66,8 @@ final class WriteGuard implements InvocationHandler {
         }
         String text = arguments.length > 0 && arguments[0] instanceof String first ? first : sql;
         boolean isQuery = (name.equals("executeQuery") || name.equals("execute"))
-                && QUERY.matcher(text).lookingAt();
+                && QUERY.matcher(text).lookingAt()
+                && !NESTED_CHANGE.matcher(text).find();
         if (name.startsWith("execute") && !isQuery && !connection.isWrapperFor(BranchHandle.class)) {
             throw new SQLNonTransientException(refusal, "25000");
         }
