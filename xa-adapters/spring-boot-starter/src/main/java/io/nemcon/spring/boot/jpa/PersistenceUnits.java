@@ -106,11 +106,12 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                     "The persistence unit '" + name + "' cannot write in transactions. " + refused.getMessage();
             LOG.warn(refusal);
             Nemcon nemcon = beans.getBean(Nemcon.class);
+            WriteGuard guard = new WriteGuard(name);
             return new DelegatingDataSource(source) {
                 @Override
                 public Connection getConnection() throws SQLException {
                     Connection connection = super.getConnection();
-                    return nemcon.enlister().inTransaction() ? WriteGuard.around(connection, refusal) : connection;
+                    return nemcon.enlister().inTransaction() ? guard.around(connection, refusal) : connection;
                 }
             };
         }
@@ -132,6 +133,12 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                     "Give it a DataSource bean and jta(true), and remove transaction-type=\"RESOURCE_LOCAL\" from"
                             + " its persistence.xml.");
         }
+        CustomDialects.skippedCode(unit.getJpaDialect())
+                .ifPresent(skipped -> LOG.warn(
+                        "The persistence unit '{}' behaves differently with Nemcon, because {}. {}",
+                        name,
+                        skipped,
+                        CustomDialects.REMEDY));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         if (String.valueOf(unit.getPersistenceProvider()).startsWith("org.eclipse.persistence.")) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));

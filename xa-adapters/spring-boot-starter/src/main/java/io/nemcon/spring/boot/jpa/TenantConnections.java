@@ -54,6 +54,7 @@ final class TenantConnections implements InvocationHandler {
     private final Nemcon nemcon;
     private final Enlistments enlistments;
     private final boolean excluded;
+    private final WriteGuard guard;
 
     /** Null unless the provider does nothing but choose a data source. */
     private final @Nullable Method selectDataSource;
@@ -72,6 +73,7 @@ final class TenantConnections implements InvocationHandler {
         this.nemcon = nemcon;
         this.enlistments = enlistments;
         this.excluded = enlistments.isExcluded(unit);
+        this.guard = new WriteGuard(unit);
         this.selectDataSource = findSelector(provider.getClass());
     }
 
@@ -104,7 +106,7 @@ final class TenantConnections implements InvocationHandler {
                 }
             }
             case "releaseConnection", "releaseReadOnlyConnection" -> {
-                if (WriteGuard.remove((Connection) arguments[1]) != arguments[1]
+                if (WriteGuard.isGuarded((Connection) arguments[1])
                         || nemcon.enlister().inTransaction()) {
                     release(arguments[0], (Connection) arguments[1]);
                     return null;
@@ -127,7 +129,7 @@ final class TenantConnections implements InvocationHandler {
             return pool.enlisted().getConnection();
         }
         Connection own = provider.getConnection(tenant);
-        Connection guarded = WriteGuard.around(
+        Connection guarded = guard.around(
                 own,
                 "The persistence unit '" + unit
                         + "' cannot write in this transaction, because its connection for the tenant '"

@@ -5,17 +5,24 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 
 /**
  * Refuses the writes of a persistence unit on a connection that is not part of the thread's transaction. They would
- * survive a rollback, or never be committed. Queries are let through.
+ * survive a rollback, or never be committed. A statement whose text shows a change is not sent, and queries run in a
+ * {@link ReadOnlyTransaction}. Thread-safe.
  */
-final class WriteGuard implements InvocationHandler {
+final class WriteGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WriteGuard.class);
 
     /** The first words of the statements that a query may begin with. Some dialects run an INSERT as a query. */
     private static final Pattern QUERY = Pattern.compile(
@@ -26,54 +33,118 @@ final class WriteGuard implements InvocationHandler {
     private static final Pattern NESTED_CHANGE = Pattern.compile(
             "(?:[()]|\\banalyze\\s)\\s*(?:insert|update|delete|merge)\\s+[^\\s(]", Pattern.CASE_INSENSITIVE);
 
-    private final Object target;
-    private final Connection connection;
-    private final String refusal;
+    /** The SQL state of a write in a read-only transaction. */
+    private static final String READ_ONLY = "25006";
 
-    /** Empty unless the target is a prepared statement. */
-    private final String sql;
+    private final String unit;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
-    private WriteGuard(Object target, Connection connection, String refusal, String sql) {
-        this.target = target;
-        this.connection = connection;
-        this.refusal = refusal;
-        this.sql = sql;
+    WriteGuard(String unit) {
+        this.unit = unit;
     }
 
     /** @param refusal the message for a write, with cause and remedy */
-    static Connection around(Connection connection, String refusal) {
-        return (Connection) proxy(Connection.class, new WriteGuard(connection, connection, refusal, ""));
+    Connection around(Connection connection, String refusal) {
+        Guarded guarded = new Guarded(connection, new ReadOnlyTransaction(connection), refusal);
+        return (Connection) proxy(Connection.class, new Calls(guarded, connection, ""));
     }
 
-    /** Returns the connection that a guard is around, or the same one if it is no guard. */
+    static boolean isGuarded(Connection connection) {
+        return guardedBy(connection) != null;
+    }
+
+    /** Ends the guard, and returns the connection that it was around. Returns the same one if it has no guard. */
     static Connection remove(Connection connection) {
+        Guarded guarded = guardedBy(connection);
+        return guarded == null ? connection : guarded.release();
+    }
+
+    private static @Nullable Guarded guardedBy(Connection connection) {
         return Proxy.isProxyClass(connection.getClass())
-                        && Proxy.getInvocationHandler(connection) instanceof WriteGuard guard
-                ? guard.connection
-                : connection;
+                        && Proxy.getInvocationHandler(connection) instanceof Calls calls
+                ? calls.guarded
+                : null;
     }
 
-    private static Object proxy(Class<?> type, WriteGuard guard) {
-        return Proxy.newProxyInstance(WriteGuard.class.getClassLoader(), new Class<?>[] {type}, guard);
+    private static Object proxy(Class<?> type, Calls calls) {
+        return Proxy.newProxyInstance(WriteGuard.class.getClassLoader(), new Class<?>[] {type}, calls);
     }
 
-    @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
-        Object[] arguments = given == null ? new Object[0] : given;
-        String name = method.getName();
-        if (name.equals("equals")) {
-            return proxy == arguments[0];
+    private void requireOnlyReading(Guarded guarded, String method, String sql) throws SQLException {
+        boolean isQuery = (method.equals("executeQuery") || method.equals("execute"))
+                && QUERY.matcher(sql).lookingAt()
+                && !NESTED_CHANGE.matcher(sql).find();
+        if (!isQuery) {
+            throw new SQLNonTransientException(guarded.refusal(), "25000");
         }
-        String text = arguments.length > 0 && arguments[0] instanceof String first ? first : sql;
-        boolean isQuery = (name.equals("executeQuery") || name.equals("execute"))
-                && QUERY.matcher(text).lookingAt()
-                && !NESTED_CHANGE.matcher(text).find();
-        if (name.startsWith("execute") && !isQuery && !connection.isWrapperFor(BranchHandle.class)) {
-            throw new SQLNonTransientException(refusal, "25000");
+        if (!guarded.transaction().begin() && !warned.getAndSet(true)) {
+            LOG.warn(
+                    "The database of the persistence unit '{}' has no read-only transactions, so a query that writes"
+                            + " through a function would commit by itself. {}",
+                    unit,
+                    guarded.refusal());
         }
-        Object result = AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
-        return result instanceof Statement && Statement.class.isAssignableFrom(method.getReturnType())
-                ? proxy(method.getReturnType(), new WriteGuard(result, connection, refusal, text))
-                : result;
+    }
+
+    private record Guarded(Connection connection, ReadOnlyTransaction transaction, String refusal) {
+
+        /** A connection whose mode cannot be restored must not serve anybody else. */
+        Connection release() {
+            try {
+                transaction.end();
+            } catch (SQLException broken) {
+                try {
+                    connection.abort(Runnable::run);
+                } catch (SQLException alsoBroken) {
+                    broken.addSuppressed(alsoBroken);
+                }
+                LOG.debug("a read-only transaction could not be ended, so its connection is closed", broken);
+            }
+            return connection;
+        }
+    }
+
+    /** The calls of the connection, or of one of its statements. */
+    private final class Calls implements InvocationHandler {
+        private final Guarded guarded;
+        private final Object target;
+
+        /** Empty unless the target is a prepared statement. */
+        private final String sql;
+
+        Calls(Guarded guarded, Object target, String sql) {
+            this.guarded = guarded;
+            this.target = target;
+            this.sql = sql;
+        }
+
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
+            Object[] arguments = given == null ? new Object[0] : given;
+            String name = method.getName();
+            if (name.equals("equals")) {
+                return proxy == arguments[0];
+            }
+            if (name.equals("close") && target instanceof Connection) {
+                guarded.release();
+            }
+            String text = arguments.length > 0 && arguments[0] instanceof String first ? first : sql;
+            boolean isOutside =
+                    name.startsWith("execute") && !guarded.connection().isWrapperFor(BranchHandle.class);
+            if (isOutside) {
+                requireOnlyReading(guarded, name, text);
+            }
+            Object result;
+            try {
+                result = AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
+            } catch (SQLException failed) {
+                throw isOutside && READ_ONLY.equals(failed.getSQLState())
+                        ? new SQLNonTransientException(guarded.refusal(), "25000", failed)
+                        : failed;
+            }
+            return result instanceof Statement && Statement.class.isAssignableFrom(method.getReturnType())
+                    ? proxy(method.getReturnType(), new Calls(guarded, result, text))
+                    : result;
+        }
     }
 }

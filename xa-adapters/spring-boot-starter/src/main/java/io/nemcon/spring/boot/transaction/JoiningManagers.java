@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.boot.jpa.CustomDialects;
 import io.nemcon.spring.boot.jpa.Enlistments;
 import io.nemcon.spring.boot.jpa.SharedConnections;
 import jakarta.persistence.EntityManagerFactory;
@@ -179,6 +180,9 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
                         "Let the unit's @Bean method return the LocalContainerEntityManagerFactoryBean itself.");
             }
             requireSpringsOwn(manager, name);
+            CustomDialects.skippedCode(manager.getJpaDialect()).ifPresent(skipped -> {
+                throw cannotJoin(name, skipped, CustomDialects.REMEDY);
+            });
             Member member = new JpaMember(name, manager, factory, joining.beans.getBean(SharedConnections.class));
             return new JpaManagerAdapter(joining.joined(manager, member), manager);
         }

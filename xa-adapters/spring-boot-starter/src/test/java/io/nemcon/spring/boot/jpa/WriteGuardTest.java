@@ -8,10 +8,29 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class WriteGuardTest {
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void reportsOnceThatADatabaseHasNoReadOnlyTransactions(CapturedOutput output) throws SQLException {
+        WriteGuard guard = new WriteGuard("reports");
+        for (int i = 0; i < 2; i++) {
+            try (Connection plain = DriverManager.getConnection("jdbc:h2:mem:");
+                    Statement guarded = guard.around(plain, "takes no part").createStatement()) {
+                assertThat(guarded.execute("select 1")).isTrue();
+                assertThat(plain.getAutoCommit()).isTrue();
+            }
+        }
+
+        assertThat(output.getAll()).containsOnlyOnce("'reports' has no read-only transactions");
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -25,7 +44,8 @@ class WriteGuardTest {
     void refusesAChangeThatBeginsLikeAQuery(String sql) throws SQLException {
         try (Connection plain = DriverManager.getConnection("jdbc:h2:mem:");
                 Statement setup = plain.createStatement();
-                Statement guarded = WriteGuard.around(plain, "takes no part").createStatement()) {
+                Statement guarded =
+                        new WriteGuard("unit").around(plain, "takes no part").createStatement()) {
             setup.execute("create table item (id int) as select 1");
 
             assertThatThrownBy(() -> guarded.executeQuery(sql)).hasMessage("takes no part");

@@ -43,7 +43,9 @@ import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -152,6 +154,73 @@ class PersistenceUnitsIT {
                     .hasStackTraceContaining("nemcon.datasource.entitymanagerfactory.mode=local");
             assertThat(Applications.sales(shop, "first")).containsExactly("7:0");
         }
+    }
+
+    /** Prepares each transaction in its own way, as an application does for row-level security. */
+    @SuppressWarnings("serial") // like its superclass
+    static class OwnDialect extends HibernateJpaDialect {
+        @Override
+        public Object beginTransaction(EntityManager manager, TransactionDefinition definition) throws SQLException {
+            Object settings = super.beginTransaction(manager, definition);
+            manager.createNativeQuery("set local shop.tenant = 'north'").executeUpdate();
+            return settings;
+        }
+    }
+
+    /** Follows the advice of the warning. */
+    @SuppressWarnings("serial") // like its superclass
+    static class PreparingDialect extends HibernateJpaDialect {
+        @Override
+        public Object prepareTransaction(EntityManager manager, boolean readOnly, String name) {
+            Object settings = super.prepareTransaction(manager, readOnly, name);
+            manager.createNativeQuery("select set_config('shop.tenant', 'north', true)")
+                    .getSingleResult();
+            return settings;
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class UnitWithDialect {
+        @Bean
+        LocalContainerEntityManagerFactoryBean entityManagerFactory(
+                DataSource source, @Value("${prepares:false}") boolean prepares) {
+            LocalContainerEntityManagerFactoryBean unit = unit(source);
+            unit.setJpaDialect(prepares ? new PreparingDialect() : new OwnDialect());
+            return unit;
+        }
+
+        @Bean
+        @ConditionalOnProperty("nemcon.transaction-managers")
+        PlatformTransactionManager transactionManager(EntityManagerFactory unit) {
+            return new JpaTransactionManager(unit);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aDialectThatBeginsTransactionsIsReportedAndKeepsItsManagerFromJoining(CapturedOutput output) {
+        Applications.start(UnitWithDialect.class, true, BOOTS_POOL).close();
+        assertThat(output).contains(OwnDialect.class.getName() + ", overrides beginTransaction");
+
+        assertThatThrownBy(() ->
+                        Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "nemcon.transaction-managers=join"))
+                .hasStackTraceContaining("'transactionManager' cannot join, because its JpaDialect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nemcon.enabled=true", "nemcon.transaction-managers=join"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void aDialectThatPreparesTransactionsIsCalled(String managers, CapturedOutput output) {
+        try (ConfigurableApplicationContext shop =
+                Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "prepares=true", managers)) {
+            Run run = new Run(shop);
+
+            run.in(PROPAGATION_REQUIRED, status -> assertThat(entities(run)
+                            .createNativeQuery("select current_setting('shop.tenant')")
+                            .getSingleResult())
+                    .isEqualTo("north"));
+        }
+        assertThat(output).doesNotContain("overrides beginTransaction");
     }
 
     @Test
@@ -420,6 +489,16 @@ class PersistenceUnitsIT {
                                 .isNull());
                         assertThatThrownBy(() -> commitOneAndFailInTheNext(run))
                                 .hasStackTraceContaining("its connection for the tenant 'north' takes no part");
+                        run.outside()
+                                .execute("create function north.sell() returns int language sql as"
+                                        + " 'insert into north.sale (id) values (9) returning id'");
+                        assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> entities(run)
+                                        .createNativeQuery("select sell()")
+                                        .getSingleResult()))
+                                .hasStackTraceContaining("its connection for the tenant 'north' takes no part");
+                        assertThat(new JdbcTemplate(shop.getBean(Hidden.class).pool())
+                                        .queryForObject("select current_schema()", String.class))
+                                .isEqualTo("public");
                     }))
                     .isEmpty();
         }

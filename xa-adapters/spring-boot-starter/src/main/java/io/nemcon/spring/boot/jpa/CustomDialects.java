@@ -1,0 +1,35 @@
+package io.nemcon.spring.boot.jpa;
+
+import jakarta.persistence.EntityManager;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.orm.jpa.JpaDialect;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds a {@link JpaDialect} that begins transactions in its own way. Only Spring's local manager calls that method, and
+ * nobody else can, because it begins a resource-local transaction.
+ */
+public final class CustomDialects {
+
+    public static final String REMEDY = "Move that code into the dialect's prepareTransaction, or into a"
+            + " TransactionExecutionListener bean. Isolation levels and the read-only mode need no dialect.";
+
+    private CustomDialects() {}
+
+    /** Describes the code of the application that would not run in a JTA transaction, if there is any. */
+    public static Optional<String> skippedCode(@Nullable JpaDialect dialect) {
+        return Optional.ofNullable(dialect)
+                .map(given -> ClassUtils.getMethod(
+                                ClassUtils.getUserClass(given),
+                                "beginTransaction",
+                                EntityManager.class,
+                                TransactionDefinition.class)
+                        .getDeclaringClass()
+                        .getName())
+                .filter(type -> !type.startsWith("org.springframework.orm."))
+                .map(type -> "its JpaDialect, " + type + ", overrides beginTransaction, which is not called in a JTA"
+                        + " transaction");
+    }
+}
