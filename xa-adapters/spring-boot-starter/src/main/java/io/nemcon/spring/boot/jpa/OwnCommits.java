@@ -70,7 +70,8 @@ final class OwnCommits implements InvocationHandler {
                 .map(Class::getName)
                 .dropWhile(type -> type.startsWith("org.hibernate."))
                 .findFirst()
-                .filter(caller -> caller.startsWith("org.springframework.batch."))
+                .filter(caller ->
+                        caller.startsWith("org.springframework.batch.") && caller.endsWith(".JpaPagingItemReader"))
                 .isPresent());
     }
 }
