@@ -77,8 +77,9 @@ final class EvidenceLookup {
     private Finding findEvidence(LookupRequest lookup, List<Listed> listed, boolean mayHaveLostCommits)
             throws ResourceUnreachableException {
         List<BranchId> notPrepared = possibleBranchIds(lookup.id());
-        boolean prepared =
-                notPrepared.removeAll(listed.stream().map(Listed::branch).toList());
+        List<BranchId> preparedIds = listed.stream().map(Listed::branch).toList();
+        boolean prepared = notPrepared.stream().map(BranchId::inBroker).anyMatch(preparedIds::contains);
+        prepared |= notPrepared.removeAll(preparedIds);
         if (resource.hasCommittedAny(notPrepared)) {
             return Finding.COMMIT_MARKER;
         }

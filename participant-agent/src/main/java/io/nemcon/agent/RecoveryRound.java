@@ -17,13 +17,17 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Heuristic;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.RecoveryProtocol;
+import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.core.recovery.RecoveryStep;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.core.text.Durations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -164,6 +168,10 @@ final class RecoveryRound {
             return protocol.onOutcomes(queryOutcomes(outcomes));
         } else if (step instanceof RecoveryStep.Settle settle) {
             return protocol.onLastResourceOutcomes(resolveViaLastResources(settle));
+        } else if (step instanceof RecoveryStep.QueryTransactions transactions) {
+            return protocol.onUnfinishedOfTransactions(queryTransactions(transactions));
+        } else if (step instanceof RecoveryStep.WaitExpired expired) {
+            warnOfExpiredWait(expired);
         } else if (step instanceof RecoveryStep.Commit commit) {
             return commit(commit);
         } else if (step instanceof RecoveryStep.Rollback rollback) {
@@ -336,6 +344,31 @@ final class RecoveryRound {
             outcomes.addAll(coordinator.query(part, Answer.Outcomes.class).outcomes());
         }
         return outcomes;
+    }
+
+    private Map<Gtrid, List<DecidedBranch>> queryTransactions(RecoveryStep.QueryTransactions step)
+            throws GroupUnreachableException, InterruptedException {
+        Map<Gtrid, List<DecidedBranch>> unfinished = new HashMap<>();
+        for (Gtrid gtrid : step.gtrids()) {
+            unfinished.put(
+                    gtrid,
+                    coordinator
+                            .query(new Query.Transaction(gtrid), Answer.TransactionDetail.class)
+                            .left());
+        }
+        return unfinished;
+    }
+
+    private void warnOfExpiredWait(RecoveryStep.WaitExpired expired) {
+        if (logFilter.isNewMessage("wait of " + expired.branch().text(), "expired")) {
+            LOG.warn(
+                    "resource {}: the messages of branch {} have waited {} for {} to commit, and wait no longer. Their"
+                            + " receivers may not find the transaction's rows yet",
+                    resource.name(),
+                    expired.branch().text(),
+                    Durations.exact(RecoverySettings.BROKER_WAIT_MAX_MS),
+                    expired.databases().isEmpty() ? "its databases" : expired.databases());
+        }
     }
 
     /** Requests, in batches, outcomes that the coordinator may first have to look up in last resources. */

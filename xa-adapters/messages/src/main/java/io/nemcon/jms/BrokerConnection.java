@@ -171,7 +171,7 @@ final class BrokerConnection extends PooledConnection {
         atWork.put(place, session);
         try {
             place.transaction().registerSynchronization(session);
-            if (!place.transaction().enlistResource(new NamedXa(name.toString(), session.resource()))) {
+            if (!place.transaction().enlistResource(new NamedXa(name.toString(), session.resource()).asBroker())) {
                 throw new SystemException("the JMS session could not be enlisted");
             }
             return session;

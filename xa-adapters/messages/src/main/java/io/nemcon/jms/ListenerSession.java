@@ -66,7 +66,8 @@ final class ListenerSession {
             transaction.registerSynchronization(next);
             branch = next;
             guard.open();
-            if (!transaction.enlistResource(NamedXa.apart(name.toString(), next.resource))) {
+            if (!transaction.enlistResource(
+                    NamedXa.apart(name.toString(), next.resource).asBroker())) {
                 throw new SystemException("the JMS session could not be enlisted");
             }
         } catch (RollbackException | SystemException | RuntimeException refused) {

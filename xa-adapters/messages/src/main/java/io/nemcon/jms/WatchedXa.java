@@ -18,6 +18,9 @@ final class WatchedXa implements XAResource {
     private final Runnable ending;
     private volatile boolean failed;
 
+    /** Whether the branch is prepared, and this session has neither committed it nor rolled it back. */
+    private volatile boolean prepared;
+
     /** @param ending called before the work of this session in a branch ends */
     WatchedXa(XAResource resource, Runnable ending) {
         this.resource = resource;
@@ -28,8 +31,12 @@ final class WatchedXa implements XAResource {
         void run() throws XAException;
     }
 
+    /**
+     * Whether the session may be stuck in its branch. That includes a branch that is left to a recovery agent, because
+     * a client such as ActiveMQ Classic's would not acknowledge later messages until it has seen that branch end.
+     */
     boolean hasFailed() {
-        return failed;
+        return failed || prepared;
     }
 
     private void watch(Call call) throws XAException {
@@ -59,17 +66,20 @@ final class WatchedXa implements XAResource {
     public int prepare(Xid xid) throws XAException {
         int[] vote = new int[1];
         watch(() -> vote[0] = resource.prepare(xid));
+        prepared = vote[0] == XA_OK;
         return vote[0];
     }
 
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         watch(() -> resource.commit(xid, onePhase));
+        prepared = false;
     }
 
     @Override
     public void rollback(Xid xid) throws XAException {
         watch(() -> resource.rollback(xid));
+        prepared = false;
     }
 
     @Override

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.VitalSigns;
+import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.NamedXa;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDException;
@@ -21,6 +23,9 @@ import jakarta.jms.XAConnectionFactory;
 import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -119,6 +124,52 @@ abstract class BrokerConformance {
         assertThat(nextOfQueue()).isEqualTo("first");
         tx.commit();
         assertThat(nextOfQueue()).isEqualTo("second");
+    }
+
+    private void enlist(StandInDatabase database) throws Exception {
+        nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("orders", database));
+    }
+
+    @Test
+    void aMessageCannotBeReceivedWhileItsDatabaseCommits() throws Exception {
+        StandInDatabase database = new StandInDatabase();
+        List<String> receivedEarly = new ArrayList<>();
+        database.beforeCommit =
+                () -> receivedEarly.add(CompletableFuture.supplyAsync(() -> Messages.receive(jobs, name))
+                        .join());
+
+        tx.begin();
+        Messages.send(jobs, name, "ordered");
+        enlist(database);
+        tx.commit();
+
+        assertThat(receivedEarly).containsExactly((String) null);
+        assertThat(nextOfQueue()).isEqualTo("ordered");
+    }
+
+    @Test
+    void recoveryDeliversAMessageAfterItsDatabaseAndTheSessionsGoOn() throws Exception {
+        StandInDatabase database = new StandInDatabase();
+        ParticipantAgent.of(nemcon).register(new XaRecoverableResource("orders", () -> database));
+        Messages.send(jobs, name, "order");
+        database.refusesCommits = true;
+
+        tx.begin();
+        assertThat(nextOfQueue()).isEqualTo("order");
+        Messages.send(jobs, name, "confirmation");
+        enlist(database);
+        tx.commit();
+
+        int refusedToApplication = database.refusedCommits.get();
+        await().atMost(Duration.ofMillis(WAIT_MS))
+                .until(() -> database.refusedCommits.get() >= refusedToApplication + 5);
+        assertThat(Messages.receive(jobs, name)).isNull();
+
+        database.refusesCommits = false;
+        tx.begin();
+        assertThat(nextOfQueue()).isEqualTo("confirmation");
+        tx.commit();
+        assertThat(Messages.receive(jobs, name)).isNull();
     }
 
     @Test

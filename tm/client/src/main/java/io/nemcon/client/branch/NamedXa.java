@@ -10,7 +10,7 @@ import javax.transaction.xa.Xid;
  * wrapper each time: a transaction takes another wrapper for another resource.
  *
  * <pre>{@code
- * XAResource queue = new NamedXa("queue", session.getXAResource());
+ * XAResource queue = new NamedXa("queue", session.getXAResource()).asBroker();
  * nemcon.transactionManager().getTransaction().enlistResource(queue);
  * }</pre>
  *
@@ -21,6 +21,7 @@ public final class NamedXa implements NamedXaResource {
     private final ResourceName name;
     private final XAResource resource;
     private final boolean allowsJoin;
+    private final boolean isBroker;
 
     /**
      * Wraps an XAResource.
@@ -29,13 +30,14 @@ public final class NamedXa implements NamedXaResource {
      * @throws IllegalArgumentException if the name has another length or other characters
      */
     public NamedXa(String name, XAResource resource) {
-        this(name, resource, true);
+        this(name, resource, true, false);
     }
 
-    private NamedXa(String name, XAResource resource, boolean allowsJoin) {
+    private NamedXa(String name, XAResource resource, boolean allowsJoin, boolean isBroker) {
         this.name = new ResourceName(name);
         this.resource = resource;
         this.allowsJoin = allowsJoin;
+        this.isBroker = isBroker;
     }
 
     /**
@@ -44,7 +46,17 @@ public final class NamedXa implements NamedXaResource {
      * (Oracle).
      */
     public static NamedXa apart(String name, XAResource resource) {
-        return new NamedXa(name, resource, false);
+        return new NamedXa(name, resource, false, false);
+    }
+
+    /** Returns a wrapper like this one for a message broker, which {@linkplain #isBroker commits last}. */
+    public NamedXa asBroker() {
+        return new NamedXa(name.value(), resource, allowsJoin, true);
+    }
+
+    @Override
+    public boolean isBroker() {
+        return isBroker;
     }
 
     /** Returns the class of the wrapped XAResource, which selects driver-specific workarounds. */

@@ -12,4 +12,12 @@ public interface NamedXaResource extends XAResource {
 
     /** Returns the name by which the coordinator knows the resource. */
     ResourceName resourceName();
+
+    /**
+     * Whether the resource is a message broker. Its branches commit after those of all other resources, so that the
+     * receiver of a message finds the rows that it announces.
+     */
+    default boolean isBroker() {
+        return false;
+    }
 }

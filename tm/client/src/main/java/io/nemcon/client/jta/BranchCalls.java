@@ -112,10 +112,12 @@ final class BranchCalls {
                     this::onPrepareResult);
         } else if (step instanceof Step.Commit commit) {
             statusListener.accept(Status.STATUS_COMMITTING);
-            return completeBranches(Phase.COMMIT, commit.branches(), Enlistment::commit);
+            return commitBranches(branchesByNumber(commit.branches()));
         } else if (step instanceof Step.Rollback rollback) {
             statusListener.accept(Status.STATUS_ROLLING_BACK);
-            return completeBranches(Phase.ROLLBACK, rollback.branches(), Enlistment::rollback);
+            List<Enlistment> targets = branchesByNumber(rollback.branches());
+            return onBranchesCompleted(
+                    Phase.ROLLBACK, targets, callBranches(Phase.ROLLBACK, targets, Enlistment::rollback)::get);
         } else if (step instanceof Step.ReportFinished report) {
             reportFinished(report.command().branches());
             return List.of();
@@ -218,9 +220,10 @@ final class BranchCalls {
         return isYesOrReadOnly(answer) ? "" : branch.describe() + failurePrefix + answer.why();
     }
 
-    private List<Step> completeBranches(Phase phase, List<Integer> numbers, Function<Enlistment, BranchEnd> call) {
-        List<Enlistment> targets = branchesByNumber(numbers);
-        return onBranchesCompleted(phase, targets, callBranches(phase, targets, call)::get);
+    private List<Step> commitBranches(List<Enlistment> targets) {
+        List<BranchEnd> results =
+                new CommitOrder(parts).commit(targets, group -> callBranches(Phase.COMMIT, group, Enlistment::commit));
+        return onBranchesCompleted(Phase.COMMIT, targets, results::get);
     }
 
     /** Passes the results of commits or rollbacks to the protocol, and returns the next steps. */

@@ -58,9 +58,10 @@ final class BranchList {
      * Returns the branch with this key, and opens it if there is none. If the list is frozen while a branch is being
      * opened, that branch is rolled back and released.
      *
+     * @param isBroker whether the resource is a message broker, which commits after the databases
      * @throws SQLException if the branch is not accepted, or if the factory fails
      */
-    Enlistment enlist(Object key, ResourceName resource, BranchFactory factory, BranchContext context)
+    Enlistment enlist(Object key, ResourceName resource, boolean isBroker, BranchFactory factory, BranchContext context)
             throws SQLException {
         BranchId id;
         while (true) {
@@ -82,7 +83,7 @@ final class BranchList {
             }
             host.awaitDone(otherAttempt);
         }
-        return openAndAdd(id, key, resource, factory, context);
+        return openAndAdd(isBroker ? id.inBroker() : id, key, resource, factory, context);
     }
 
     private Enlistment openAndAdd(

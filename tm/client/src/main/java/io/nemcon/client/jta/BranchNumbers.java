@@ -10,13 +10,12 @@ import io.nemcon.core.id.ResourceName;
  */
 final class BranchNumbers {
 
-    /** How many branch numbers one session can use in one transaction. */
-    static final int NUMBERS_MAX = BranchId.NUMBERS_PER_SESSION;
+    /** How many branches one session can try to open in one transaction. */
+    static final int NUMBERS_MAX = BranchId.BROKER;
 
     private final Gtrid gtrid;
     private final boolean mayUseLastResource;
 
-    /** The first branch number that belongs to the next session. */
     private final int endExclusive;
 
     private int nextNumber;
@@ -31,7 +30,7 @@ final class BranchNumbers {
     BranchNumbers(Gtrid gtrid, int joinIndex, boolean mayUseLastResource) {
         this.gtrid = gtrid;
         this.mayUseLastResource = mayUseLastResource;
-        this.nextNumber = joinIndex * NUMBERS_MAX;
+        this.nextNumber = joinIndex * BranchId.NUMBERS_PER_SESSION;
         this.endExclusive = nextNumber + NUMBERS_MAX;
     }
 

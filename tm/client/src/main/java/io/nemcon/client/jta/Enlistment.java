@@ -9,6 +9,7 @@ import io.nemcon.client.metrics.Answered;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Participant;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DecidedBranch;
@@ -66,6 +67,10 @@ final class Enlistment {
 
     int number() {
         return number;
+    }
+
+    boolean isBroker() {
+        return BranchId.isOfBroker(number);
     }
 
     Object key() {

@@ -332,7 +332,8 @@ public class NemconTransaction implements Transaction {
     /** Returns the branch of this resource, and opens it if there is none. */
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
-        Branch branch = branches.enlist(resource, resource, factory, context).branch();
+        Branch branch =
+                branches.enlist(resource, resource, false, factory, context).branch();
         terminator.checkLocksBeforeWork();
         TransactionControl current = control;
         if (current != null) {

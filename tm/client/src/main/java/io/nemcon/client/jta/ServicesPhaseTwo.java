@@ -6,7 +6,6 @@ import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.internal.PhaseTwo;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,9 +19,11 @@ record ServicesPhaseTwo(TransactionParts parts) {
      * The longest wait for the services. It equals the default time for which the outcome of a local branch is looked
      * up.
      */
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final PhaseTwo.Progress UNSUPPORTED = new PhaseTwo.Progress(false, "nodes of an older release", "");
 
     private static final Logger LOG = LoggerFactory.getLogger(ServicesPhaseTwo.class);
 
@@ -31,7 +32,17 @@ record ServicesPhaseTwo(TransactionParts parts) {
      * changes the outcome.
      */
     Told await(Told result) {
-        String cause = awaitProgress().cause();
+        PhaseTwo.Progress progress = awaitProgress();
+        if (!progress.over() && !UNSUPPORTED.equals(progress)) {
+            LOG.warn(
+                    "{} is decided, but not all services have confirmed within {} s that they have finished their branches{}."
+                            + " The services or the recovery agents will finish them; until then, reads in those"
+                            + " services may show the earlier state",
+                    parts.transaction(),
+                    TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS),
+                    progress.awaited().isEmpty() ? "" : ": " + progress.awaited());
+        }
+        String cause = progress.cause();
         return result.kind() == Told.Kind.ROLLED_BACK && isCausedByService(result.reason()) && !cause.isEmpty()
                 ? new Told(result.kind(), result.reason(), cause)
                 : result;
@@ -43,7 +54,8 @@ record ServicesPhaseTwo(TransactionParts parts) {
                 || reason == Reason.JOINED_SESSION_ENDED;
     }
 
-    private PhaseTwo.Progress awaitProgress() {
+    /** Returns the last answer of the coordinator, when the services have finished or the time is over. */
+    PhaseTwo.Progress awaitProgress() {
         NemconTransaction transaction = parts.transaction();
         Host host = parts.environment().host();
         JoinRequests requests = parts.environment().sessions().joinRequests();
@@ -58,32 +70,14 @@ record ServicesPhaseTwo(TransactionParts parts) {
                 if (failed.getCause() instanceof GroupException known
                         && known.knowledge() == GroupException.Knowledge.REFUSED) {
                     warnThatWaitIsUnsupported(known);
-                    return last;
+                    return UNSUPPORTED;
                 }
-                sleepUntil(host.nanoTime() + RETRY_NANOS);
+                parts.deadline().sleepUntil(host.nanoTime() + RETRY_NANOS);
             } catch (TimeoutException timedOut) {
                 break;
             }
         }
-        if (!last.over()) {
-            LOG.warn(
-                    "{} is decided, but not all services have confirmed within {} s that they have finished their branches{}."
-                            + " The services or the recovery agents will finish them; until then, reads in those"
-                            + " services may show the earlier state",
-                    transaction,
-                    TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS),
-                    last.awaited().isEmpty() ? "" : ": " + last.awaited());
-        }
         return last;
-    }
-
-    private void sleepUntil(long untilNanos) {
-        CompletableFuture<Void> never = new CompletableFuture<>();
-        try {
-            parts.deadline().awaitUninterruptibly(never, untilNanos);
-        } catch (ExecutionException | TimeoutException expected) {
-            LOG.trace("{}: asking the group again whether phase two is over", parts.transaction());
-        }
     }
 
     private void warnThatWaitIsUnsupported(GroupException refusal) {

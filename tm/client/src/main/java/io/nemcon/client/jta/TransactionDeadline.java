@@ -50,6 +50,15 @@ record TransactionDeadline(Host host, long timeoutMs, long expiresAtNanos) {
         }
     }
 
+    /** Pauses until the given {@link Host#nanoTime}, in spite of interrupts. */
+    void sleepUntil(long untilNanos) {
+        try {
+            awaitUninterruptibly(new CompletableFuture<Void>(), untilNanos);
+        } catch (ExecutionException | TimeoutException elapsed) {
+            return; // Nothing completes that future.
+        }
+    }
+
     /** Describes the timeout, for messages; follows a colon. */
     String describe() {
         return "it timed out after " + Durations.exact(timeoutMs);

@@ -109,6 +109,7 @@ final class XaResourceEnlister {
             Enlistment begun = branches.enlist(
                     new ResourceIdentityKey(resource),
                     name,
+                    resource instanceof NamedXaResource named && named.isBroker(),
                     (id, branchContext) -> {
                         try {
                             return XaBranch.start(host, resource, id, branchContext, name);

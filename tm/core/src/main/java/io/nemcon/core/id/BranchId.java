@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Where a database may decide the transaction, the ids of the other branches say so, by their number and by a format
  * id of their own. Agents of an older release take such a branch for a foreign one, and leave it alone.
+ *
+ * <p>The upper half of each session's numbers belongs to message brokers, so that whoever sees a branch or a decision
+ * knows which branches commit last.
  */
 public record BranchId(Gtrid gtrid, long resourceHash, int number) {
 
@@ -23,6 +26,9 @@ public record BranchId(Gtrid gtrid, long resourceHash, int number) {
 
     /** Branch numbers that one session has in one transaction. The session that began it has the lowest. */
     public static final int NUMBERS_PER_SESSION = 1 << 20;
+
+    /** Flag in the numbers of brokers' branches, and the count of numbers below it. */
+    public static final int BROKER = NUMBERS_PER_SESSION / 2;
 
     public static BranchId of(Gtrid gtrid, ResourceName resource, int number) {
         return new BranchId(gtrid, resource.hash(), number);
@@ -58,6 +64,16 @@ public record BranchId(Gtrid gtrid, long resourceHash, int number) {
     /** Whether the branch belongs to a session that has joined the transaction. */
     public boolean isJoined() {
         return (number & ~ELSEWHERE) >= NUMBERS_PER_SESSION;
+    }
+
+    /** Returns the id for a branch in a message broker. */
+    public BranchId inBroker() {
+        return new BranchId(gtrid, resourceHash, number | BROKER);
+    }
+
+    /** Whether the branch with this number is a broker's, which commits after those of the databases. */
+    public static boolean isOfBroker(int number) {
+        return (number & BROKER) != 0;
     }
 
     /** Returns the format id of the branch's xid. */

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Answer.OutcomeOf;
 import io.nemcon.core.protocol.Answer.Unfinished;
 import io.nemcon.core.protocol.Answer.UnfinishedBranch;
 import io.nemcon.core.protocol.AnswerCodec;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
@@ -34,6 +35,7 @@ import java.util.Set;
  * LISTING        -onPreparedBranches->           ask the coordinator for their outcomes
  * OUTCOMES       -onOutcomes->                   commit or roll back; ask applications about old pending ones
  * SETTLING       -onLastResourceOutcomes->       commit or roll back as the last resources decided
+ * ORDERING       -onUnfinishedOfTransactions->   leave out the brokers' commits that wait for databases
  * COMMANDING     -onCommandCompleted (each)->    list the prepared branches again
  * LISTING_AGAIN  -onPreparedBranches->           check the commit markers of decided branches that are gone
  * WITNESS        -onCommitMarkerStatus (each)->  send the reports; IDLE
@@ -69,6 +71,7 @@ public final class RecoveryProtocol {
         LISTING,
         OUTCOMES,
         SETTLING,
+        ORDERING,
         COMMANDING,
         LISTING_AGAIN,
         WITNESS
@@ -95,6 +98,7 @@ public final class RecoveryProtocol {
 
     private final RoundReports reports;
     private final BranchesAwaitingLastResource awaitingLastResource = new BranchesAwaitingLastResource();
+    private final BranchesAwaitingDatabases awaitingDatabases = new BranchesAwaitingDatabases();
     private final ForeignBranchMonitor foreignBranches = new ForeignBranchMonitor();
     private final ForgottenBranches forgottenBranches = new ForgottenBranches();
 
@@ -263,7 +267,7 @@ public final class RecoveryProtocol {
     private List<RecoveryStep> queryLastResources() {
         List<RecoveryStep> request = awaitingLastResource.requestOutcomes();
         if (request.isEmpty()) {
-            return issueCommitsAndRollbacks();
+            return queryDatabasesOfBrokers();
         }
         phase = Phase.SETTLING;
         return request;
@@ -277,6 +281,24 @@ public final class RecoveryProtocol {
         requirePhase(Phase.SETTLING);
         commands.addAll(awaitingLastResource.onOutcomes(outcomes));
         awaitingLastResource.unresolvedOrphanedBranches().forEach(entry -> markBlocked(entry.requireBranchId()));
+        return queryDatabasesOfBrokers();
+    }
+
+    private List<RecoveryStep> queryDatabasesOfBrokers() {
+        List<Gtrid> gtrids = BranchesAwaitingDatabases.transactionsOf(commands);
+        if (gtrids.isEmpty()) {
+            return issueCommitsAndRollbacks();
+        }
+        phase = Phase.ORDERING;
+        return List.of(new RecoveryStep.QueryTransactions(gtrids));
+    }
+
+    /** Handles the unfinished branches, in all resources, of the transactions that were asked about. */
+    public List<RecoveryStep> onUnfinishedOfTransactions(Map<Gtrid, List<DecidedBranch>> branches) {
+        requirePhase(Phase.ORDERING);
+        List<RecoveryStep> released = awaitingDatabases.release(commands, branches, nowMs, reports);
+        commands.clear();
+        commands.addAll(released);
         return issueCommitsAndRollbacks();
     }
 
@@ -382,6 +404,7 @@ public final class RecoveryProtocol {
     private void dropStateOfVanishedBranches() {
         Set<BranchId> listedIds = scannedBranchIds();
         ages.retainOnly(listedIds);
+        awaitingDatabases.retainOnly(listedIds);
         heuristicCompletions.keySet().removeIf(branch -> !listedIds.contains(branch) && !isUnfinished(branch));
     }
 

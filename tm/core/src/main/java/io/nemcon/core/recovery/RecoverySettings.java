@@ -9,5 +9,8 @@ package io.nemcon.core.recovery;
  */
 public record RecoverySettings(long takeOverAfterMs, long inquireAfterMs, long reportForeignAfterMs) {
 
+    /** How long an agent holds back the messages of a committed transaction whose databases have not committed. */
+    public static final long BROKER_WAIT_MAX_MS = 30_000;
+
     public static final RecoverySettings DEFAULTS = new RecoverySettings(2_000, 5_000, 600_000);
 }

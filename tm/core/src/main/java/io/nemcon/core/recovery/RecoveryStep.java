@@ -3,6 +3,7 @@ package io.nemcon.core.recovery;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import java.util.List;
@@ -38,6 +39,27 @@ public sealed interface RecoveryStep {
         public Settle {
             gtrids = List.copyOf(gtrids);
             lastResources = List.copyOf(lastResources);
+        }
+    }
+
+    /**
+     * Asks the coordinator which branches of committed transactions are unfinished. The result goes to {@link
+     * RecoveryProtocol#onUnfinishedOfTransactions}.
+     */
+    record QueryTransactions(List<Gtrid> gtrids) implements RecoveryStep {
+        public QueryTransactions {
+            gtrids = List.copyOf(gtrids);
+        }
+    }
+
+    /**
+     * Says that a broker's branch no longer waits, so that its messages may overtake their rows. There is no response.
+     *
+     * @param databases those that have not committed; empty if the coordinator does not know the transaction's branches
+     */
+    record WaitExpired(Listed branch, List<ResourceName> databases) implements RecoveryStep {
+        public WaitExpired {
+            databases = List.copyOf(databases);
         }
     }
 

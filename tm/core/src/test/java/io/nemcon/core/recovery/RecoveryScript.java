@@ -9,6 +9,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.OutcomeOf;
 import io.nemcon.core.protocol.Answer.Unfinished;
 import io.nemcon.core.protocol.Answer.UnfinishedBranch;
+import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.FinishedBranch;
 import io.nemcon.core.protocol.Outcome;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 /**
  * Runs a transcript against the {@link RecoveryProtocol} of the resource {@code orders}: parses each line as a
  * response, and prints the resulting steps. {@code t1} and {@code t2} are this coordinator group's branches in that
- * resource, {@code d1} is one that may have a last resource, {@code foreign1} belongs to another group, {@code stock1}
+ * resource, {@code d1} is one that may have a last resource, {@code m1} one with messages, {@code foreign1} belongs to another group, {@code stock1}
  * to another resource, and any other name to another transaction manager.
  */
 final class RecoveryScript implements Script {
@@ -85,6 +86,7 @@ final class RecoveryScript implements Script {
             case "settled" ->
                 recovery.onLastResourceOutcomes(
                         storyLine.from(1).stream().map(Outcome::valueOf).toList());
+            case "left" -> recovery.onUnfinishedOfTransactions(parseLeft(storyLine));
             case "witness" ->
                 recovery.onCommitMarkerStatus(parseBranchId(storyLine.at(1)), Testimony.valueOf(storyLine.at(2)));
             default -> applyCommandResult(storyLine);
@@ -140,6 +142,18 @@ final class RecoveryScript implements Script {
                 storyLine.number("index", 50), storyLine.option("scan", "no").equals("wanted"), branches);
     }
 
+    /** Parses the unfinished branches of transactions, such as {@code m1 stock1 m2}. */
+    private static Map<Gtrid, List<DecidedBranch>> parseLeft(StoryLine storyLine) {
+        Map<Gtrid, List<DecidedBranch>> left = new LinkedHashMap<>();
+        for (String name : storyLine.from(1)) {
+            BranchId id = parseBranchId(name);
+            ResourceName resource = name.startsWith("stock") ? new ResourceName("stock") : ORDERS;
+            left.computeIfAbsent(id.gtrid(), first -> new ArrayList<>())
+                    .add(new DecidedBranch(resource, id.number(), Witness.NONE));
+        }
+        return left;
+    }
+
     /** Parses a prepared branch such as {@code t1:500ms}, {@code t1:500ms:one-phase} or {@code t1:at-work}. */
     private Listed parsePreparedBranch(String item) {
         String[] parts = item.split(":");
@@ -167,21 +181,22 @@ final class RecoveryScript implements Script {
     }
 
     private static BranchId parseBranchId(String name) {
-        if (!name.matches("(t|d|foreign|stock)[0-9]+")) {
+        if (!name.matches("(t|d|m|foreign|stock)[0-9]+")) {
             return null;
         }
         long sequence = Long.parseLong(name.replaceAll("[a-z]", ""));
         GroupId group = name.startsWith("foreign") ? new GroupId(99) : GROUP;
         ResourceName resource = name.startsWith("stock") ? new ResourceName("stock") : ORDERS;
         BranchId branch = BranchId.of(new Gtrid(group, 1, new SessionId(4_096), sequence), resource, 0);
-        return name.startsWith("d") ? branch.decidedElsewhere() : branch;
+        return name.startsWith("d") ? branch.decidedElsewhere() : name.startsWith("m") ? branch.inBroker() : branch;
     }
 
     private static String shortNameOf(BranchId branch) {
         String kind = !branch.gtrid().group().equals(GROUP)
                 ? "foreign"
                 : branch.resourceHash() != ORDERS.hash() ? "stock" : branch.mayBeDecidedElsewhere() ? "d" : "t";
-        return kind + branch.gtrid().sequence();
+        return (BranchId.isOfBroker(branch.number()) ? "m" : kind)
+                + branch.gtrid().sequence();
     }
 
     private static String shortNameOf(String text) {
@@ -198,6 +213,10 @@ final class RecoveryScript implements Script {
             return "ask the group about " + formatTransactions(query.gtrids());
         } else if (step instanceof RecoveryStep.Settle settle) {
             return "have databases asked about " + formatTransactions(settle.gtrids());
+        } else if (step instanceof RecoveryStep.QueryTransactions query) {
+            return "ask the group what is left of " + formatTransactions(query.gtrids());
+        } else if (step instanceof RecoveryStep.WaitExpired expired) {
+            return "warn that " + shortNameOf(expired.branch().text()) + " no longer waits for " + expired.databases();
         } else if (step instanceof RecoveryStep.Commit commit) {
             return "commit " + shortNameOf(commit.prepared().text());
         } else if (step instanceof RecoveryStep.Rollback rollback) {

@@ -16,6 +16,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadAnswer;
 import io.nemcon.node.ReadLevel;
@@ -36,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Checks the rules on everything that happens.
@@ -250,7 +252,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
         undone.notUndone(database, branch, why);
     }
 
-    /** Checks P1 and P4. */
+    /** Checks P1, P4 and ORDER. */
     @Override
     public void committed(SimDatabase database, BranchId branch, Hand hand, String process) {
         Known known = fates.of(database, branch);
@@ -270,9 +272,28 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
                     process + " commits " + Gids.message(branch) + " in " + database + ", and the log says "
                             + decisions.outcome(branch.gtrid()));
         }
+        checkOrder(known, transaction, process);
         tree.branchCommitted(branch);
         told.branchCommitted(transaction, branch, process + " commits " + Gids.message(branch) + " in " + database);
         checkWhole(transaction);
+    }
+
+    /** Checks ORDER. The clock of a waiting agent may run a little fast. */
+    private void checkOrder(Known committed, Transaction transaction, String process) {
+        long waitNs = TimeUnit.MILLISECONDS.toNanos(RecoverySettings.BROKER_WAIT_MAX_MS) * 9 / 10;
+        if (!BranchId.isOfBroker(committed.id.number())
+                || transaction.disturbed
+                || scheduler.nowNs() - committed.preparedNs >= waitNs) {
+            return;
+        }
+        for (Known other : transaction.branches.values()) {
+            if (other.fate == Fate.PREPARED && !BranchId.isOfBroker(other.id.number())) {
+                violated(
+                        Rule.ORDER,
+                        process + " commits " + Gids.message(committed.id) + " in " + committed.database + " while "
+                                + Gids.message(other.id) + " is prepared in " + other.database);
+            }
+        }
     }
 
     /** Checks P1 and P4. */

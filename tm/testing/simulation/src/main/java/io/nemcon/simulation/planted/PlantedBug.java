@@ -128,6 +128,9 @@ public enum PlantedBug {
     AGENT_COMMITS_UNDECIDED_BRANCHES("an agent commits the branches of undecided transactions"),
     AGENT_ROLLS_BACK_ALL_BRANCHES_OF_DEAD_APP(
             "an agent rolls back a dead application's branches, whatever was decided"),
+    BROKERS_COMMIT_BESIDE_DATABASES("an application commits its brokers in parallel with its databases"),
+    BROKERS_IGNORE_DATABASES_OF_SERVICES("a process commits its brokers without waiting for the other processes"),
+    AGENT_COMMITS_BROKERS_AT_ONCE("an agent commits a broker's branch without waiting for the databases"),
     AGENT_IGNORES_COMMIT_MARKERS("an agent does not check commit markers"),
     RECOVERY_SCAN_FINDS_NO_BRANCHES("the list of prepared branches comes back empty"),
     AGENT_STOPS_AFTER_ONE_FAILED_SCAN("a short outage of a database stops its recovery for good"),

@@ -96,6 +96,23 @@ final class ScenarioCatalogue {
                         .injectEvery(10_000, PREPARE, fault(DATABASE_CRASH, 8_000));
             case WATERMARK_SKIPS_OPEN_TRANSACTIONS ->
                 scenario("slow network", lastingSeconds(10).threadsPerApp(4)).injectThroughout(SLOW_NETWORK, 100);
+            case BROKERS_COMMIT_BESIDE_DATABASES ->
+                scenario(
+                        "broker beside databases",
+                        lastingSeconds(4).databases(3).xaDatabases(1));
+            case BROKERS_IGNORE_DATABASES_OF_SERVICES ->
+                scenario(
+                        "brokers in services",
+                        lastingSeconds(6).databases(3).xaDatabases(1).withJoinedServices());
+            case AGENT_COMMITS_BROKERS_AT_ONCE ->
+                scenario(
+                                "database is down in phase two",
+                                lastingSeconds(30).databases(3).xaDatabases(1).maxThinkTimeMs(50))
+                        .injectEvery(
+                                7_000,
+                                COMMIT_PREPARED,
+                                fault(DATABASE_CRASH, 5_000).onTarget(1),
+                                fault(KILL_APP, 500));
             case DECISION_OMITS_COMMIT_MARKERS, AGENT_IGNORES_COMMIT_MARKERS ->
                 scenario("branch is committed but not reported", lastingSeconds(10))
                         .injectEvery(

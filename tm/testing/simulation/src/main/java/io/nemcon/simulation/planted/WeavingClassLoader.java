@@ -31,6 +31,7 @@ final class WeavingClassLoader extends ClassLoader {
         weavePoints.addAll(NodeBugs.weavePoints());
         weavePoints.addAll(ClientBugs.weavePoints());
         weavePoints.addAll(AgentBugs.weavePoints());
+        weavePoints.addAll(BrokerBugs.weavePoints());
         weavePoints.addAll(JoinBugs.weavePoints());
         weavePoints.addAll(LockBugs.weavePoints());
         weavePoints.addAll(UndoBugs.weavePoints());

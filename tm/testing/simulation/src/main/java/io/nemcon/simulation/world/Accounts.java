@@ -136,8 +136,9 @@ final class Accounts {
     private Account openXa(Resource resource) throws SystemException, RollbackException {
         SimXaResource xa = new SimXaResource(resource.database(), machine, host);
         xaResources.add(xa);
+        NamedXa named = new NamedXa(resource.database().name().value(), xa);
         Objects.requireNonNull(client.transactionManager().getTransaction())
-                .enlistResource(new NamedXa(resource.database().name().value(), xa));
+                .enlistResource(resource.isBroker() ? named.asBroker() : named);
         return new Account() {
             @Override
             public void add(long delta) throws SQLException {

@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 /**
  * The composition of a world. A seed always gives the same one.
  *
- * @param xaDatabases number of databases that are used over an XAResource
+ * @param xaDatabases number of databases that are used over an XAResource. Beside two others they act as message brokers
  * @param threads threads of each application, each with transactions of its own
  * @param thinkNs longest pause between two of a thread's transactions
  * @param businessNs how long applications begin transactions; faults happen in that time only
@@ -150,7 +150,7 @@ public record Plan(
     /** Returns how the database with this number, from 1, is used. */
     Resource.Access accessOf(int number) {
         if (number <= xaDatabases) {
-            return Resource.Access.XA;
+            return databases > 2 ? Resource.Access.BROKER : Resource.Access.XA;
         }
         if (number > databases - undoDatabases) {
             return Resource.Access.UNDO;

@@ -13,12 +13,18 @@ public record Resource(SimDatabase database, Access access) {
         PLAIN,
         /** By the driver's XAResource, which has no witness. */
         XA,
+        /** Like {@link #XA}, and enlisted as a message broker, which commits last. */
+        BROKER,
         /** In undo mode: branches commit, and can be undone. */
         UNDO
     }
 
     boolean isXa() {
-        return access == Access.XA;
+        return access == Access.XA || isBroker();
+    }
+
+    boolean isBroker() {
+        return access == Access.BROKER;
     }
 
     /** Whether its branches can be prepared. */
