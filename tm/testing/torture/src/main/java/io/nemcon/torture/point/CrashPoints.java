@@ -396,6 +396,11 @@ public final class CrashPoints {
                     AGENT_PACKAGE + "RecoveryRound.wasReportedAsRolledBack",
                     1,
                     COORDINATOR_DOWN),
+            before(
+                    CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED,
+                    AGENT_PACKAGE + "RecoveryRound.queryTransactions",
+                    1,
+                    COORDINATOR_DOWN),
             before(CrashPoint.AGENT_BEFORE_COMMIT, AGENT_PACKAGE + "RecoveryRound.commit", 1, RESOURCE_DOWN),
             after(CrashPoint.AGENT_COMMITTED, AGENT_PACKAGE + "RecoveryRound.commit", 1, RESOURCE_DOWN),
             before(CrashPoint.AGENT_BEFORE_ROLLBACK, AGENT_PACKAGE + "RecoveryRound.rollback", 1, RESOURCE_DOWN),
