@@ -18,7 +18,8 @@
     <api>
       io/nemcon/jms/package-info.java,
       io/nemcon/jms/NemconConnectionFactory.java,
-      io/nemcon/jms/NemconConnectionFactoryBuilder.java
+      io/nemcon/jms/NemconConnectionFactoryBuilder.java,
+      io/nemcon/jms/TransactionalConnectionFactory.java
     </api>
     <activemq-classic.version>6.1.7</activemq-classic.version>
   </properties>

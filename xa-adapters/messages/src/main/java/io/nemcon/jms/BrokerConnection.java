@@ -43,7 +43,8 @@ final class BrokerConnection extends PooledConnection {
     private final ResourceName name;
     private final TransactionManager transactions;
     private final boolean transactionRequired;
-    private final Map<Place, TransactedSession> atWork = new ConcurrentHashMap<>();
+    private final Map<Place, SessionHandles> atWork = new ConcurrentHashMap<>();
+    private final ConsumerWarnings warnings = new ConsumerWarnings();
 
     /** Objects that go with a physical session from one transaction to the next. */
     record Reused(GuardedSession guard, PooledSessionHolder producers) {}
@@ -85,19 +86,20 @@ final class BrokerConnection extends PooledConnection {
     @Override
     protected Session makeSession(PooledSessionKey key) throws JMSException {
         if (key.getAckMode() == IN_TRANSACTION) {
-            GuardedSession guard = GuardedSession.pooled(((XAConnection) connection).createXASession(), reused::remove);
+            GuardedSession guard =
+                    GuardedSession.pooled(((XAConnection) connection).createXASession(), reused::remove, warnings);
             Session session = guard.session();
-            reused.put(
-                    session,
-                    new Reused(
-                            guard,
-                            new PooledSessionHolder(
-                                    this, session, isUseAnonymousProducers(), getExplicitProducerCacheSize())));
+            reused.put(session, new Reused(guard, producersOf(session)));
             return session;
         }
         // A durable subscription belongs to a client's id, and only one connection can have that.
         Connection outside = hasClientId ? null : ordinary.get(this);
         return (outside == null ? connection : outside).createSession(key.isTransacted(), key.getAckMode());
+    }
+
+    /** Returns what keeps the producers of a physical session from one handle to the next. */
+    PooledSessionHolder producersOf(Session session) {
+        return new PooledSessionHolder(this, session, isUseAnonymousProducers(), getExplicitProducerCacheSize());
     }
 
     @Override
@@ -124,8 +126,8 @@ final class BrokerConnection extends PooledConnection {
             return borrow(transacted, ackMode);
         }
         Place place = new Place(transaction, Thread.currentThread());
-        TransactedSession session = atWork.get(place);
-        return (session == null ? begin(place) : session).newHandle();
+        SessionHandles handles = atWork.get(place);
+        return (handles == null ? begin(place).handles() : handles).newHandle();
     }
 
     /** Creates a session that is not pooled, and takes part in one transaction after another. */
@@ -168,7 +170,7 @@ final class BrokerConnection extends PooledConnection {
         incrementReferenceCount(); // the application may close its connection before the transaction ends
         TransactedSession session = new TransactedSession(
                 this, place, pooled, Objects.requireNonNull(reused.get(pooled.getInternalSession())));
-        atWork.put(place, session);
+        atWork.put(place, session.handles());
         try {
             place.transaction().registerSynchronization(session);
             if (!place.transaction().enlistResource(new NamedXa(name.toString(), session.resource()))) {
@@ -188,9 +190,15 @@ final class BrokerConnection extends PooledConnection {
                 refused);
     }
 
+    /** Makes the sessions that are created in a listener's transaction handles on the listener's own session. */
+    void share(Place place, SessionHandles handles) {
+        incrementReferenceCount();
+        atWork.putIfAbsent(place, handles);
+    }
+
     /** Called once for each session of a transaction, when that has ended. */
-    void ended(Place place, TransactedSession session) {
-        atWork.remove(place, session);
+    void ended(Place place, SessionHandles handles) {
+        atWork.remove(place, handles);
         decrementReferenceCount();
     }
 

@@ -10,19 +10,19 @@ import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
-import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
 import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A physical session for transactions, which sends nothing while it is in none. A transaction may be ended by another
@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * transactions, and deliver them at once. Thread-safe.
  */
 final class GuardedSession {
-
-    private static final Logger LOG = LoggerFactory.getLogger(GuardedSession.class);
 
     /**
      * How long the end of a transaction waits for a message that is being sent. A broker may block senders for long.
@@ -44,7 +42,7 @@ final class GuardedSession {
 
     /** Enlists a session in the thread's transaction, unless it is enlisted there. */
     interface Joining {
-        void join() throws JMSException;
+        void join(boolean sending) throws JMSException;
     }
 
     private final XASession physical;
@@ -54,55 +52,62 @@ final class GuardedSession {
     /** Null unless this is a listener's session. */
     private final @Nullable Joining joining;
 
+    /** Null if this is a listener's session. */
+    private final @Nullable ConsumerWarnings warnings;
+
+    /**
+     * Consumers that the application has closed after they received a message of a group. Closing one gives its groups
+     * to other consumers, which would then work on a group beside the unfinished transaction.
+     */
+    private final Set<MessageConsumer> held = ConcurrentHashMap.newKeySet();
+
     /** Held while a message is sent, and while a listener's session receives. */
     private final ReentrantLock working = new ReentrantLock();
 
     private volatile boolean open;
-    private volatile boolean warned;
 
     /**
-     * Guards a session of the pool. Its consumers need no guard, because they are closed before the transaction ends.
+     * Guards a session of the pool. Its consumers need no guard, because their handles are closed before the transaction ends.
      *
      * @param closing is told when the pool, or whoever else has it, closes the session
      */
-    static GuardedSession pooled(XASession physical, Consumer<Object> closing) {
-        return new GuardedSession(physical, closing, null);
+    static GuardedSession pooled(XASession physical, Consumer<Object> closing, ConsumerWarnings warnings) {
+        return new GuardedSession(physical, closing, null, warnings);
     }
 
     /** Guards a session whose consumers outlive transactions, and so must not receive between two of them either. */
     static GuardedSession ofListener(XASession physical, Joining joining) {
-        return new GuardedSession(physical, session -> {}, joining);
+        return new GuardedSession(physical, session -> {}, joining, null);
     }
 
-    private GuardedSession(XASession physical, Consumer<Object> closing, @Nullable Joining joining) {
+    private GuardedSession(
+            XASession physical,
+            Consumer<Object> closing,
+            @Nullable Joining joining,
+            @Nullable ConsumerWarnings warnings) {
+        this.warnings = warnings;
         this.physical = physical;
         this.joining = joining;
         this.guarded = (XASession) Proxies.of(SESSION, (self, method, arguments) -> {
             if (method.getName().equals("close")) {
                 closing.accept(self);
             }
+            if (MessageConsumer.class.isAssignableFrom(method.getReturnType())
+                    || method.getName().equals("unsubscribe")) {
+                closeHeldConsumers(); // they may have prefetched the messages that the new one waits for
+            }
             Object returned = Proxies.call(physical, method, arguments);
             if (returned instanceof TemporaryQueue || returned instanceof TemporaryTopic) {
                 requests.createdTemporary(returned);
             } else if (returned instanceof MessageConsumer consumer) {
                 Object destination = Objects.requireNonNull(arguments)[0];
-                warnOfShortSubscription(method.getName(), destination);
+                if (warnings != null) {
+                    warnings.onCreated(method.getName(), destination);
+                }
                 return guarded(consumer, destination);
             }
             return returned instanceof MessageProducer producer ? guarded(producer) : returned;
         });
-    }
-
-    private void warnOfShortSubscription(String method, Object destination) {
-        boolean topic = destination instanceof Topic && !(destination instanceof TemporaryTopic);
-        if (joining == null && topic && !method.contains("Durable") && !warned) {
-            warned = true;
-            LOG.warn(
-                    "the subscription to {} ends with its transaction, so messages between two transactions are missed:"
-                            + " make it durable, or give its listener container the factory of forListeners() and the"
-                            + " cache level CACHE_CONSUMER",
-                    destination);
-        }
     }
 
     private Object guarded(MessageProducer producer) {
@@ -110,7 +115,7 @@ final class GuardedSession {
             if (!method.getName().equals("send") && !method.getName().equals("publish")) {
                 return Proxies.call(producer, method, arguments);
             }
-            inTransaction(() -> Proxies.call(producer, method, arguments));
+            inTransaction(true, () -> Proxies.call(producer, method, arguments));
             for (Object argument : Objects.requireNonNull(arguments)) {
                 if (argument instanceof Message message) {
                     requests.sent(message);
@@ -122,13 +127,24 @@ final class GuardedSession {
 
     private Object guarded(MessageConsumer consumer, Object destination) throws JMSException {
         String selector = consumer.getMessageSelector();
+        AtomicBoolean hasGroup = new AtomicBoolean();
         return Proxies.of(CONSUMER, (self, method, arguments) -> {
             String name = method.getName();
+            if (name.equals("close") && hasGroup.get()) {
+                held.add(consumer);
+                return null;
+            }
             Work call = () -> {
                 if (name.equals("receive")) {
                     requests.refuseWait(destination, selector);
                 }
-                return Proxies.call(consumer, method, arguments);
+                Object returned = Proxies.call(consumer, method, arguments);
+                if (warnings != null && returned instanceof Message message) {
+                    boolean grouped = message.getStringProperty("JMSXGroupID") != null;
+                    hasGroup.compareAndSet(false, grouped);
+                    warnings.onReceived(destination, message, grouped);
+                }
+                return returned;
             };
             if (joining != null && name.equals("setMessageListener")) {
                 throw new IllegalStateException(
@@ -136,7 +152,7 @@ final class GuardedSession {
                                 + " transactions: call receive in a transaction, as Spring's"
                                 + " DefaultMessageListenerContainer does");
             }
-            return joining != null && name.startsWith("receive") ? inTransaction(call) : call.run();
+            return joining != null && name.startsWith("receive") ? inTransaction(false, call) : call.run();
         });
     }
 
@@ -145,9 +161,9 @@ final class GuardedSession {
         Object run() throws Throwable;
     }
 
-    private @Nullable Object inTransaction(Work work) throws Throwable {
+    private @Nullable Object inTransaction(boolean sending, Work work) throws Throwable {
         if (joining != null) {
-            joining.join();
+            joining.join(sending);
         }
         working.lock();
         try {
@@ -157,6 +173,14 @@ final class GuardedSession {
             return work.run();
         } finally {
             working.unlock();
+        }
+    }
+
+    /** Called after the transaction has committed or rolled back, at the latest. */
+    void closeHeldConsumers() throws JMSException {
+        for (MessageConsumer consumer : held) {
+            held.remove(consumer);
+            consumer.close();
         }
     }
 

@@ -1,18 +1,23 @@
 package io.nemcon.jms;
 
-import io.nemcon.jms.internal.ForListeners;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import org.messaginghub.pooled.jms.JmsPoolJMSContext;
 
 /** The connection factory that {@link NemconConnectionFactory#forListeners} returns. Thread-safe. */
-final class ListenerConnections implements ForListeners {
+final class ListenerConnections implements TransactionalConnectionFactory {
 
     private final NemconConnectionFactory connections;
 
     ListenerConnections(NemconConnectionFactory connections) {
         this.connections = connections;
+    }
+
+    @Override
+    public ConnectionFactory forListeners() {
+        return this;
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class NemconConnectionFactory
-        implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, AutoCloseable {
+        implements TransactionalConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, AutoCloseable {
 
     private final ResourceName name;
     private final BrokerConnections pool;
@@ -67,11 +67,7 @@ public final class NemconConnectionFactory
         return name;
     }
 
-    /**
-     * Returns a view of this factory for listeners that keep their consumer from one transaction to the next, as a
-     * subscription to a topic has to. A session of it that is created outside of a transaction takes part in whatever
-     * transaction its thread has when it sends or receives, and refuses both if there is none.
-     */
+    @Override
     public ConnectionFactory forListeners() {
         return new ListenerConnections(this);
     }

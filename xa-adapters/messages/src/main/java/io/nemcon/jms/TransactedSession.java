@@ -2,18 +2,12 @@ package io.nemcon.jms;
 
 import io.nemcon.jms.BrokerConnection.Place;
 import io.nemcon.jms.BrokerConnection.Reused;
-import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import jakarta.jms.TemporaryQueue;
-import jakarta.jms.TemporaryTopic;
 import jakarta.transaction.Synchronization;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.transaction.xa.XAResource;
 import org.messaginghub.pooled.jms.JmsPoolSession;
-import org.messaginghub.pooled.jms.JmsPoolSessionEventListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +29,8 @@ final class TransactedSession implements Synchronization {
     private final Session physical;
     private final Reused reused;
     private final WatchedXa resource;
-    private final Set<JmsPoolSession> handles = ConcurrentHashMap.newKeySet();
+    private final SessionHandles handles;
     private final AtomicBoolean over = new AtomicBoolean();
-    private volatile boolean ended;
     private volatile boolean broken;
 
     TransactedSession(BrokerConnection connection, Place place, JmsPoolSession pooled, Reused reused)
@@ -47,6 +40,7 @@ final class TransactedSession implements Synchronization {
         this.pooled = pooled;
         this.physical = pooled.getInternalSession();
         this.reused = reused;
+        this.handles = new SessionHandles(reused.producers(), () -> broken = true);
         this.resource = new WatchedXa(pooled.getXAResource(), this::shut);
         reused.guard().open();
     }
@@ -55,15 +49,8 @@ final class TransactedSession implements Synchronization {
         return resource;
     }
 
-    Session newHandle() throws JMSException {
-        JmsPoolSession handle = new SessionHandle(reused.producers(), new KeptSession(() -> broken = true));
-        handle.addSessionEventListener(new Closing());
-        handles.add(handle);
-        if (ended) {
-            handle.internalClose(false);
-            throw new IllegalStateException("the transaction of this session has ended");
-        }
-        return handle;
+    SessionHandles handles() {
+        return handles;
     }
 
     @Override
@@ -75,20 +62,13 @@ final class TransactedSession implements Synchronization {
      * Takes no more work. What is under way when another thread ends the transaction must not get into the next one.
      */
     private void shut() {
-        ended = true;
-        broken |= !handles.isEmpty() && Thread.currentThread() != place.thread();
+        broken |= handles.end() && Thread.currentThread() != place.thread();
         try {
             reused.guard().shut();
-            closeHandles();
+            handles.close();
         } catch (JMSException gone) {
             broken = true;
             LOG.debug("a JMS session is no longer usable, probably because its connection is closed", gone);
-        }
-    }
-
-    private void closeHandles() throws JMSException {
-        for (JmsPoolSession handle : handles) {
-            handle.internalClose(false);
         }
     }
 
@@ -111,12 +91,14 @@ final class TransactedSession implements Synchronization {
             if (discarded) {
                 physical.close(); // first, so that whoever uses a handle now fails
             }
-            closeHandles();
+            handles.close();
+            reused.guard().closeHeldConsumers();
         } catch (JMSException gone) {
+            broken = true;
             LOG.debug("a JMS session is no longer usable, probably because its connection is closed", gone);
         } finally {
             giveBack(discarded || broken);
-            connection.ended(place, this);
+            connection.ended(place, handles);
         }
     }
 
@@ -125,25 +107,6 @@ final class TransactedSession implements Synchronization {
             pooled.internalClose(discarded);
         } catch (JMSException gone) {
             LOG.debug("a JMS session is no longer usable, probably because its pool is closed", gone);
-        }
-    }
-
-    /** Forgets a handle when it is closed. */
-    private final class Closing implements JmsPoolSessionEventListener {
-
-        @Override
-        public void onTemporaryQueueCreate(TemporaryQueue queue) {
-            // belongs to the connection
-        }
-
-        @Override
-        public void onTemporaryTopicCreate(TemporaryTopic topic) {
-            // belongs to the connection
-        }
-
-        @Override
-        public void onSessionClosed(JmsPoolSession handle) {
-            handles.remove(handle);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.jms.NemconConnectionFactory;
+import io.nemcon.jms.TransactionalConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -18,7 +19,7 @@ import jakarta.jms.XAJMSContext;
  * Spring would call that one before the client has ended the open transactions.
  */
 final class EnlistedConnections
-        implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, XAConnectionFactory {
+        implements TransactionalConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, XAConnectionFactory {
 
     private final NemconConnectionFactory connections;
     private final XAConnectionFactory broker;
@@ -28,7 +29,8 @@ final class EnlistedConnections
         this.broker = broker;
     }
 
-    ConnectionFactory forListeners() {
+    @Override
+    public ConnectionFactory forListeners() {
         return connections.forListeners();
     }
 

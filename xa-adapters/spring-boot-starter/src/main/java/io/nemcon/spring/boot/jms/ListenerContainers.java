@@ -6,11 +6,14 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_SESSION;
 
 import io.nemcon.jms.NemconConnectionFactory;
-import io.nemcon.jms.internal.ForListeners;
+import io.nemcon.jms.TransactionalConnectionFactory;
+import io.nemcon.spring.boot.transaction.JoiningManagers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Topic;
 import java.lang.reflect.Method;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +30,17 @@ import org.springframework.jms.config.SimpleJmsListenerEndpoint;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Keeps listeners from losing messages because there is a JTA transaction manager. Spring Boot gives that manager to
- * every listener container. The container then creates a consumer for each message, so that a topic's messages in
- * between are lost, ignores its client id, and no longer uses a transacted session.
+ * Keeps the broker's behaviour for listeners although there is a JTA transaction manager. Spring Boot gives that manager
+ * to every listener container. The container then creates a consumer for each message and closes it before the commit.
+ * That loses a topic's messages in between, the order, message groups, exclusive consumers and redelivery delays. It
+ * also ignores its client id, and no longer uses a transacted session.
  *
- * <p>With a broker that takes part in transactions, such a container keeps its consumer and enlists it in each
- * transaction. With any other broker it gets the settings that it has without Nemcon.
+ * <p>So such a container is made to keep its consumer. If the broker takes part in transactions, the consumer is
+ * enlisted in each of them. With any other broker it receives in local transactions, as it does without Nemcon.
  */
 final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifecycle {
 
@@ -52,6 +57,10 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
 
     private final ListableBeanFactory beans;
     private final Environment environment;
+
+    /** The names of the container beans being initialized whose low cache level is the application's own choice. */
+    private final Set<String> uncachedBeans = ConcurrentHashMap.newKeySet();
+
     private volatile boolean running;
 
     ListenerContainers(ListableBeanFactory beans, Environment environment) {
@@ -65,14 +74,29 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
         return Ordered.LOWEST_PRECEDENCE;
     }
 
+    /** Looks at the cache level now, because the initialization replaces the default with CACHE_NONE. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof DefaultMessageListenerContainer container && isUncached(container)) {
+            uncachedBeans.add(name);
+        }
+        return bean;
+    }
+
+    private static boolean isUncached(DefaultMessageListenerContainer container) {
+        return !container.isActive() && container.getCacheLevel() < CACHE_SESSION;
+    }
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof DefaultMessageListenerContainer container) {
-            adapt(name, container);
+            adapt(name, container, uncachedBeans.remove(name));
         } else if (bean instanceof DefaultJmsListenerContainerFactory factory) {
+            DefaultMessageListenerContainer example = exampleOf(factory);
             adapt(
                     name,
-                    exampleOf(factory),
+                    example,
+                    isUncached(example),
                     new Setters(
                             factory::setConnectionFactory,
                             factory::setCacheLevel,
@@ -100,16 +124,32 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
             for (String id : registry.getListenerContainerIds()) {
                 if (registry.getListenerContainer(id) instanceof DefaultMessageListenerContainer container
                         && !container.isRunning()) {
-                    adapt(id, container);
+                    adapt(id, container, false);
+                    warnIfNotJoined(id, container);
                 }
             }
         }
     }
 
-    private void adapt(String name, DefaultMessageListenerContainer container) {
+    /** Spring Boot gives a container only a JTA transaction manager, and there is none beside managers that join. */
+    private void warnIfNotJoined(String id, DefaultMessageListenerContainer container) {
+        if (container.getConnectionFactory() instanceof TransactionalConnectionFactory
+                && transactionManagerOf(container) == null
+                && beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
+                        .anyMatch(JoiningManagers::hasJoined)) {
+            LOG.warn(
+                    "the listener {} receives outside of transactions, as it does without Nemcon, so a message may be"
+                            + " redelivered after its work has committed. To make both atomic, give its container"
+                            + " factory one of the transaction managers that join",
+                    id);
+        }
+    }
+
+    private void adapt(String name, DefaultMessageListenerContainer container, boolean uncached) {
         adapt(
                 name,
                 container,
+                uncached,
                 new Setters(
                         container::setConnectionFactory,
                         container::setCacheLevel,
@@ -117,21 +157,38 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
                         container::setSessionTransacted));
     }
 
-    private void adapt(String name, DefaultMessageListenerContainer container, Setters set) {
-        if (!(transactionManagerOf(container) instanceof JtaTransactionManager jta)) {
-            return;
-        }
+    /** @param uncached whether the application itself has asked for a consumer for each message */
+    private void adapt(String name, DefaultMessageListenerContainer container, boolean uncached, Setters set) {
+        PlatformTransactionManager manager = transactionManagerOf(container);
+        ConnectionFactory connections = container.getConnectionFactory();
         boolean topic = container.isPubSubDomain() || container.getDestination() instanceof Topic;
-        boolean keepsSession = container.getCacheLevel() >= CACHE_SESSION && container.getCacheLevel() != CACHE_AUTO;
-        ConnectionFactory enlisting = forListeners(container.getConnectionFactory());
-        if (enlisting != null) {
-            if (topic || keepsSession || container.getClientId() != null || mayResolveTopics(container)) {
-                set.connections().accept(enlisting);
+        if (connections instanceof TransactionalConnectionFactory enlisting) {
+            boolean needsConsumer = topic || container.getClientId() != null || mayResolveTopics(container);
+            if (manager != null && beginsJta(manager) && (needsConsumer || !uncached)) {
+                set.connections().accept(enlisting.forListeners());
                 set.cacheLevel().accept(CACHE_CONSUMER);
-                set.transactions().accept(new ListenerTransactions(jta));
+                set.transactions().accept(new ListenerTransactions(manager));
             }
-            return;
+        } else if (manager instanceof JtaTransactionManager jta && connections != null) {
+            adaptWithoutXa(name, container, topic, uncached, set, jta, connections);
         }
+    }
+
+    /** A chain of managers does not count, because one of its links may manage the container's session itself. */
+    private static boolean beginsJta(PlatformTransactionManager manager) {
+        return manager instanceof JtaTransactionManager
+                || (manager instanceof ResourceTransactionManager && JoiningManagers.hasJoined(manager));
+    }
+
+    private void adaptWithoutXa(
+            String name,
+            DefaultMessageListenerContainer container,
+            boolean topic,
+            boolean uncached,
+            Setters set,
+            JtaTransactionManager jta,
+            ConnectionFactory connections) {
+        boolean keepsSession = container.getCacheLevel() >= CACHE_SESSION && container.getCacheLevel() != CACHE_AUTO;
         if (!environment.containsProperty(TRANSACTED)) {
             set.transacted().accept(true); // Spring commits it after the JTA transaction; an XA session ignores it
         }
@@ -145,7 +202,20 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
                             + " redelivered after its work has committed. To make both atomic, give them a bean that is"
                             + " an XAConnectionFactory, without a wrapper, instead of {}",
                     name,
-                    container.getConnectionFactory());
+                    connections);
+            return;
+        }
+        set.transactions().accept(new ListenerTransactions(jta));
+        if (uncached || hasEnlistedBroker()) {
+            LOG.warn(
+                    "the listeners of {} create a consumer for each message, so they do not keep the order, message"
+                            + " groups, exclusive consumers or redelivery delays. Leave their cache level at its default,"
+                            + " and give them a bean that is an XAConnectionFactory, without a wrapper, instead of {}",
+                    name,
+                    connections);
+        } else {
+            set.connections().accept(LateAcknowledgements.around(connections));
+            set.cacheLevel().accept(CACHE_CONSUMER);
         }
     }
 
@@ -155,17 +225,6 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
                 || beans.getBeanNamesForType(NemconConnectionFactory.class, true, false).length > 0;
     }
 
-    /** Returns the factory whose sessions can outlive a transaction; null if this is not a factory of Nemcon's. */
-    private static @Nullable ConnectionFactory forListeners(@Nullable ConnectionFactory connections) {
-        if (connections instanceof EnlistedConnections enlisted) {
-            return enlisted.forListeners();
-        }
-        if (connections instanceof NemconConnectionFactory own) {
-            return own.forListeners();
-        }
-        return connections instanceof ForListeners ? connections : null;
-    }
-
     /** A resolver of the application's own, or one for JNDI, may return a topic whatever the container says. */
     private static boolean mayResolveTopics(DefaultMessageListenerContainer container) {
         Object standard = new DefaultMessageListenerContainer().getDestinationResolver();
@@ -173,12 +232,13 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     }
 
     /** Calls the getter that Spring has for subclasses. */
-    private static @Nullable Object transactionManagerOf(DefaultMessageListenerContainer container) {
+    private static @Nullable PlatformTransactionManager transactionManagerOf(
+            DefaultMessageListenerContainer container) {
         Method getter = Objects.requireNonNull(
                 ReflectionUtils.findMethod(DefaultMessageListenerContainer.class, "getTransactionManager"),
                 "this version of Spring does not expose the transaction manager of a listener container");
         ReflectionUtils.makeAccessible(getter);
-        return ReflectionUtils.invokeMethod(getter, container);
+        return (PlatformTransactionManager) ReflectionUtils.invokeMethod(getter, container);
     }
 
     @Override

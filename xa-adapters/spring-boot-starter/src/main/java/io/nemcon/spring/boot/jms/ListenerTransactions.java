@@ -24,7 +24,10 @@ record ListenerTransactions(PlatformTransactionManager jta) implements PlatformT
             jta.commit(status);
         } catch (UnexpectedRollbackException rolledBack) {
             throw new IllegalStateException(
-                    "the listener's transaction rolled back, and its message is delivered again", rolledBack);
+                    "the listener's transaction rolled back, and its message is delivered again. If the listener"
+                            + " has caught the exception of a @Transactional method, give that method the propagation"
+                            + " REQUIRES_NEW: otherwise its failure rolls back the listener's whole transaction",
+                    rolledBack);
         }
     }
 
