@@ -94,7 +94,8 @@ final class BrokerConnection extends PooledConnection {
         }
         // A durable subscription belongs to a client's id, and only one connection can have that.
         Connection outside = hasClientId ? null : ordinary.get(this);
-        return (outside == null ? connection : outside).createSession(key.isTransacted(), key.getAckMode());
+        return new OrdinarySessions(this, warnings)
+                .watched((outside == null ? connection : outside).createSession(key.isTransacted(), key.getAckMode()));
     }
 
     /** Returns what keeps the producers of a physical session from one handle to the next. */

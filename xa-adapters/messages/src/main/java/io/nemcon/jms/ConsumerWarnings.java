@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns where a consumer that lasts for only one transaction loses a guarantee of the broker. Each warning is logged
+ * Warns where a consumer loses a guarantee because it is not one of {@code forListeners()}. Each warning is logged
  * once for a destination and connection. Thread-safe.
  */
 final class ConsumerWarnings {
@@ -41,8 +41,23 @@ final class ConsumerWarnings {
         }
     }
 
+    /** Called when a consumer whose session is in no transaction receives on a thread that has one. */
+    void onReceivingOutside(Object destination) {
+        if (isFirst(destination + " outside")) {
+            LOG.warn(
+                    "the consumer of {} receives outside of its thread's transaction, because its session was created"
+                            + " before that began. A message can be lost if the transaction fails to commit. To receive"
+                            + " inside, give its listener container the factory of forListeners()",
+                    destination);
+        }
+    }
+
+    private boolean isFirst(String warning) {
+        return logged.size() < WARNINGS_MAX && logged.add(warning);
+    }
+
     private void warn(Object destination, String consequence) {
-        if (logged.size() < WARNINGS_MAX && logged.add(destination + consequence)) {
+        if (isFirst(destination + consequence)) {
             LOG.warn(
                     "the consumer of {} ends with its transaction, so {}. To keep the consumer, give its listener"
                             + " container the factory of forListeners() and the cache level CACHE_CONSUMER",

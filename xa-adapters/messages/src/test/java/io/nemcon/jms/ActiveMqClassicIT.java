@@ -29,6 +29,16 @@ class ActiveMqClassicIT extends BrokerConformance {
         return new ActiveMQXAConnectionFactory(clientId == null ? URL : URL + "&jms.clientID=" + clientId);
     }
 
+    @Override
+    protected boolean allowsSecondConsumerInTransaction() {
+        return false;
+    }
+
+    @Override
+    protected boolean delaysRedeliveryInConsumer() {
+        return true;
+    }
+
     @Test
     void sessionsOutsideOfTransactionsHaveTheSettingsOfTheXaFactory() throws Exception {
         ActiveMQXAConnectionFactory xa = new ActiveMQXAConnectionFactory("app", "secret", URL);

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.client.Nemcon;
@@ -19,8 +23,10 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.transaction.Status;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
+import org.slf4j.LoggerFactory;
 
 /** Ordinary sessions, subscriptions and client ids, which work with every broker as they do without Nemcon. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -163,6 +170,113 @@ abstract class BrokerConformance {
         }
 
         assertThat(nextOfQueue()).isEqualTo("committed");
+    }
+
+    @Test
+    void aListenerSendsInItsOwnSessionAndNeedsNoneOfThePool() throws Exception {
+        Messages.send(jobs, name + "-in", "order");
+        try (NemconConnectionFactory small = NemconConnectionFactory.builder(nemcon, "small")
+                        .broker(factory(null))
+                        .maximumSessions(1)
+                        .sessionTimeout(Duration.ofMillis(1))
+                        .build();
+                Connection connection = small.forListeners().createConnection();
+                Session session = connection.createSession()) {
+            connection.start();
+            MessageConsumer consumer = session.createConsumer(session.createQueue(name + "-in"));
+            tx.begin();
+            assertThat(next(consumer)).isEqualTo("order");
+            Messages.send(small, name, "by the factory");
+
+            Transaction listeners = nemcon.transactionManager().suspend();
+            tx.begin();
+            Messages.send(small, name, "rolled back"); // takes the only session of the pool
+            session.createProducer(session.createQueue(name)).send(session.createTextMessage("by the session"));
+            tx.rollback();
+            nemcon.transactionManager().resume(listeners);
+            tx.commit();
+        }
+
+        assertThat(nextOfQueue()).isEqualTo("by the factory");
+        assertThat(nextOfQueue()).isEqualTo("by the session");
+    }
+
+    private interface Work {
+        void run() throws Exception;
+    }
+
+    private static List<String> warningsOf(Work work) throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(ConsumerWarnings.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(log);
+        try {
+            work.run();
+        } finally {
+            logger.detachAppender(log);
+        }
+        return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    }
+
+    @Test
+    void aTransactionReceivesAGroupWithOneConsumerAfterAnotherAndIsWarnedOnce() throws Exception {
+        List<String> texts = List.of("first", "second");
+        try (JMSContext context = jobs.createContext()) {
+            texts.forEach(text ->
+                    context.createProducer().setProperty("JMSXGroupID", "a").send(context.createQueue(name), text));
+        }
+
+        List<String> warnings = warningsOf(() -> {
+            tx.begin();
+            assertThat(nextOfQueue()).isEqualTo("first");
+            if (allowsSecondConsumerInTransaction()) {
+                assertThat(nextOfQueue()).isEqualTo("second");
+            }
+            tx.commit();
+        });
+
+        assertThat(warnings).singleElement().asString().contains(name, "JMSXGroupID", "forListeners()");
+    }
+
+    /** Whether a consumer that is closed in a transaction gives back its prefetched messages at once. */
+    protected boolean allowsSecondConsumerInTransaction() {
+        return true;
+    }
+
+    /** Whether the redelivery delay is lost with the consumer. */
+    protected boolean delaysRedeliveryInConsumer() {
+        return false;
+    }
+
+    @Test
+    void aRedeliveryToANewConsumerIsWarnedOfIfThatSkipsTheDelay() throws Exception {
+        Messages.send(jobs, name, "fails");
+
+        List<String> warnings = warningsOf(() -> {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                tx.begin();
+                assertThat(nextOfQueue()).isEqualTo("fails");
+                tx.rollback();
+            }
+        });
+
+        assertThat(warnings).hasSize(delaysRedeliveryInConsumer() ? 1 : 0).allMatch(text -> text.contains("delay"));
+    }
+
+    @Test
+    void anOrdinaryConsumerThatReceivesDuringATransactionIsWarnedOf() throws Exception {
+        try (Connection connection = jobs.createConnection();
+                Session session = connection.createSession()) {
+            MessageConsumer consumer = session.createConsumer(session.createQueue(name));
+            assertThat(warningsOf(consumer::receiveNoWait)).isEmpty();
+            tx.begin();
+
+            assertThat(warningsOf(consumer::receiveNoWait))
+                    .singleElement()
+                    .asString()
+                    .contains(name, "forListeners()");
+        }
     }
 
     @Test
