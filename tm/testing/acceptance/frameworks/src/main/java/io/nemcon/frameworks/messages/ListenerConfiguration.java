@@ -34,7 +34,8 @@ public class ListenerConfiguration {
     DefaultMessageListenerContainer shipping(
             NemconConnectionFactory jobs, JtaTransactionManager transactionManager, MessageListener shipments) {
         DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
-        container.setConnectionFactory(jobs);
+        container.setConnectionFactory(jobs.forListeners());
+        container.setCacheLevelName("CACHE_CONSUMER");
         container.setTransactionManager(transactionManager);
         container.setDestinationName("orders");
         container.setMessageListener(shipments);

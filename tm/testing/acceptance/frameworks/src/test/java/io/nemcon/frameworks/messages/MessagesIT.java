@@ -129,7 +129,8 @@ class MessagesIT {
                     new JtaTransactionManager(nemcon.userTransaction(), nemcon.transactionManager());
             camel.getRegistry().bind("transactions", transactions);
             JmsComponent jms = JmsComponent.jmsComponentTransacted(jobs, transactions);
-            jms.setCacheLevelName("CACHE_NONE"); // a session for each transaction
+            jms.setListenerConnectionFactory(jobs.forListeners());
+            jms.setCacheLevelName("CACHE_CONSUMER");
             camel.addComponent("jms", jms);
             camel.addRoutes(new RouteBuilder() {
                 @Override
