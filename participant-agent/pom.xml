@@ -28,6 +28,7 @@
       io/nemcon/agent/outbox/OutboxDelivery.java,
       io/nemcon/agent/outbox/OutboxHealth.java,
       io/nemcon/agent/outbox/OutboxMessage.java,
+      io/nemcon/agent/outbox/OutboxSettings.java,
       io/nemcon/agent/outbox/OutboxTarget.java,
       io/nemcon/agent/outbox/TargetProvider.java
     </api>

@@ -1,17 +1,8 @@
 package io.nemcon.agent.outbox;
 
-import io.nemcon.agent.outbox.WaitingMessage.OrderingKey;
 import io.nemcon.node.host.Host;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,156 +12,172 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one batch of outbox messages. Messages with different topics or keys are sent concurrently, and those with the
- * same topic and key one after another until one fails. Used once. Thread-safe.
+ * Sends batches of outbox messages, one batch at a time, on as many threads as the concurrency allows. Thread-safe.
  *
- * <p>Kafka producers keep the order only among accepted messages: if the broker rejects the first of two messages in
- * flight, it still accepts the second. The next message of a topic and key is therefore sent only after the previous
- * one has arrived.
+ * <p>Separate threads call the target, so that the delivery thread never hangs in it. If a call is slow, the batch ends
+ * and abandons that thread, and the next batch gets another one.
  *
- * <p>A separate thread calls the target, so that the delivery thread never hangs in it. If a call is slow, the batch
- * ends and abandons that thread, and the next batch gets another one.
+ * <p>With a concurrency of 1, a batch waits for the call that is running. With more threads that would leave the others
+ * idle, so a batch ends as soon as its time is over or it has no message for a free thread. The running calls go on,
+ * the next batch skips their keys, and their threads then take its messages.
  */
 final class OrderedBatchSender {
 
-    /**
-     * After this many failures without a success, a topic's remaining messages are left for a later batch, because the
-     * receiver seems to be unavailable.
-     */
-    static final int FAILURES_PER_TOPIC_MAX = 100;
+    /** Time between two checks for slow calls and for idle threads. */
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Time between two checks for a slow call. */
-    private static final long SLOW_CALL_CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /**
+     * A batch that is being sent.
+     *
+     * @param stopping whether no further message should be sent
+     * @param finished no call to the target begins for the batch once this is complete
+     */
+    private record Sending(OrderedBatch batch, BooleanSupplier stopping, CompletableFuture<Void> finished) {}
+
+    /** A thread that calls the target. Guarded by the enclosing object. */
+    private static final class Caller {
+
+        /** When the thread was started, or began its latest call. */
+        private long sinceNanos;
+
+        Caller(long nowNanos) {
+            sinceNanos = nowNanos;
+        }
+    }
 
     private final Host host;
     private final Host.Workforce threads;
     private final TargetCalls targetCalls;
-    private final BooleanSupplier stopping;
+    private final int concurrency;
 
-    /** Completed when the batch has finished. No call to the target begins after that. */
-    private final CompletableFuture<Void> batchFinished = new CompletableFuture<>();
+    /** The threads that count towards the concurrency, which excludes those that were abandoned. */
+    private final Set<Caller> callers = new HashSet<>();
 
-    private final Queue<Deque<WaitingMessage>> readyQueues = new ArrayDeque<>();
-    private final Map<String, Integer> failuresByTopic = new HashMap<>();
-    private final Set<String> topicsWithSuccess = new HashSet<>();
-    private int inFlightCount;
+    /** The callers that are about to take a message. */
+    private final Set<Caller> freeCallers = new HashSet<>();
 
-    /** Whether a thread is calling the target. */
-    private boolean senderRunning;
+    private @Nullable Sending current;
 
-    /** When the sender thread was started, or began its latest call to the target. */
-    private long lastCallStartNanos;
+    /** Whether a new batch may have messages for the threads that the current one leaves idle. */
+    private boolean tableMayHaveMore;
 
-    /** @param stopping whether no further message should be sent */
-    OrderedBatchSender(Host host, Host.Workforce threads, TargetCalls targetCalls, BooleanSupplier stopping) {
+    OrderedBatchSender(Host host, Host.Workforce threads, TargetCalls targetCalls, int concurrency) {
         this.host = host;
         this.threads = threads;
         this.targetCalls = targetCalls;
-        this.stopping = stopping;
+        this.concurrency = concurrency;
     }
 
     /**
-     * Sends the batch, and returns when it is done, {@code stopping} is true, or a call is slow. Messages may still be
-     * in flight.
+     * Sends a batch, or a part of it. Messages may still be in flight when this returns, but no further call begins.
+     *
+     * @param stopping whether no further message should be sent
      */
-    void send(List<WaitingMessage> batch) throws InterruptedException {
+    void send(List<WaitingMessage> messages, BooleanSupplier stopping) throws InterruptedException {
+        Sending sending = new Sending(new OrderedBatch(messages), stopping, new CompletableFuture<>());
         try {
-            startBatch(batch);
-            while (!batchFinished.isDone()) {
+            start(sending);
+            while (!sending.finished().isDone()) {
                 try {
-                    host.await(batchFinished, SLOW_CALL_CHECK_INTERVAL_NANOS);
+                    host.await(sending.finished(), CHECK_INTERVAL_NANOS);
                 } catch (TimeoutException | ExecutionException notYet) {
-                    startSenderOrFinish();
+                    check();
                 }
             }
         } finally {
-            finishBatch();
+            finish();
         }
     }
 
-    private synchronized void startBatch(List<WaitingMessage> batch) {
-        groupByOrderingKey(batch).stream()
-                .sorted(Comparator.comparingInt(queue -> queue.element().failures())) // Retries come last.
-                .forEach(readyQueues::add);
-        startSenderOrFinish();
+    private synchronized void start(Sending sending) {
+        abandonSlowCallers();
+        current = sending;
+        tableMayHaveMore = targetCalls.hasResults(); // Calls have ended while the batch was read.
+        startCallersOrFinish();
     }
 
-    private synchronized void finishBatch() {
-        batchFinished.complete(null);
-    }
-
-    /**
-     * Groups the messages into one queue per topic and key. A queue ends before the first message whose transaction is
-     * undecided.
-     */
-    private static Collection<Deque<WaitingMessage>> groupByOrderingKey(List<WaitingMessage> batch) {
-        Map<Object, Deque<WaitingMessage>> queues = new LinkedHashMap<>();
-        Set<OrderingKey> blockedKeys = new HashSet<>();
-        for (WaitingMessage one : batch) {
-            OrderingKey orderingKey = one.orderingKey();
-            if (!one.transactionDecided()) {
-                if (orderingKey != null) {
-                    blockedKeys.add(orderingKey);
-                }
-            } else if (orderingKey == null || !blockedKeys.contains(orderingKey)) {
-                queues.computeIfAbsent(orderingKey == null ? one.seq() : orderingKey, key -> new ArrayDeque<>())
-                        .add(one);
-            }
+    private synchronized void check() {
+        if (abandonSlowCallers()) {
+            finish();
+        } else {
+            tableMayHaveMore = true;
+            startCallersOrFinish();
         }
-        return queues.values();
     }
 
-    /** Starts a thread for the messages that are ready, or ends the batch. */
-    private synchronized void startSenderOrFinish() {
-        if (batchFinished.isDone()) {
+    private boolean abandonSlowCallers() {
+        long nowNanos = host.nanoTime();
+        boolean any = callers.removeIf(caller -> nowNanos - caller.sinceNanos > TargetCalls.SLOW_CALL_NANOS);
+        freeCallers.retainAll(callers);
+        return any;
+    }
+
+    private synchronized void finish() {
+        if (current != null) {
+            current.finished().complete(null);
+            current = null;
+        }
+    }
+
+    /** Starts threads for the messages that are ready, or ends the batch. */
+    private void startCallersOrFinish() {
+        Sending sending = current;
+        if (sending == null || (concurrency == 1 && !callers.isEmpty())) {
             return;
         }
-        if (senderRunning) {
-            if (host.nanoTime() - lastCallStartNanos > TargetCalls.SLOW_CALL_NANOS) {
-                finishBatch();
+        if (sending.stopping().getAsBoolean()) {
+            finish();
+            return;
+        }
+        long ready = sending.batch().countReady(targetCalls.topicsWithoutFreeThread(), concurrency);
+        if (ready == 0) {
+            boolean threadsIdle = concurrency > 1 && callers.size() - freeCallers.size() < concurrency;
+            boolean topicsAtLimit = callers.isEmpty() && sending.batch().countReady(Set.of(), 1) > 0;
+            if (sending.batch().isDone() || topicsAtLimit || (threadsIdle && tableMayHaveMore)) {
+                finish();
             }
-        } else if (stopping.getAsBoolean() || (readyQueues.isEmpty() && inFlightCount == 0)) {
-            finishBatch();
-        } else if (!readyQueues.isEmpty()) {
-            lastCallStartNanos = host.nanoTime();
-            senderRunning = threads.execute(this::sendReadyMessages);
-            if (!senderRunning) {
-                finishBatch(); // All threads are blocked in slow calls.
+            return;
+        }
+        while (callers.size() < concurrency && freeCallers.size() < ready) {
+            Caller caller = new Caller(host.nanoTime());
+            if (!threads.execute(() -> callTarget(caller))) {
+                if (callers.isEmpty()) {
+                    finish(); // All threads are blocked in slow calls.
+                }
+                return;
             }
+            callers.add(caller);
+            freeCallers.add(caller);
         }
     }
 
-    private void sendReadyMessages() {
-        for (Runnable next = takeNextCall(); next != null; next = takeNextCall()) {
+    private void callTarget(Caller caller) {
+        for (Runnable next = takeNextCall(caller); next != null; next = takeNextCall(caller)) {
             next.run();
         }
     }
 
-    private synchronized @Nullable Runnable takeNextCall() {
-        while (!batchFinished.isDone() && !readyQueues.isEmpty() && !stopping.getAsBoolean()) {
-            Deque<WaitingMessage> queue = readyQueues.remove();
-            String topic = queue.element().message().topic();
-            if (topicsWithSuccess.contains(topic) || failuresByTopic.getOrDefault(topic, 0) < FAILURES_PER_TOPIC_MAX) {
-                inFlightCount++;
-                lastCallStartNanos = host.nanoTime();
-                return targetCalls.registerCall(queue.remove(), delivered -> onDeliveryResult(topic, queue, delivered));
+    private synchronized @Nullable Runnable takeNextCall(Caller caller) {
+        freeCallers.remove(caller);
+        Sending sending = current;
+        if (sending != null && callers.contains(caller) && !sending.stopping().getAsBoolean()) {
+            OrderedBatch.Taken taken = sending.batch().take(targetCalls.topicsWithoutFreeThread());
+            if (taken != null) {
+                Runnable call = targetCalls.registerCall(
+                        taken.message(), delivered -> onResult(sending.batch(), taken, delivered));
+                caller.sinceNanos = host.nanoTime();
+                return call;
             }
         }
-        senderRunning = false;
-        startSenderOrFinish();
+        callers.remove(caller);
+        startCallersOrFinish();
         return null;
     }
 
-    private synchronized void onDeliveryResult(String topic, Deque<WaitingMessage> queue, boolean delivered) {
-        inFlightCount--;
-        if (delivered) {
-            topicsWithSuccess.add(topic);
-            if (!queue.isEmpty()) {
-                readyQueues.add(queue);
-            }
-        } else {
-            failuresByTopic.merge(topic, 1, Integer::sum);
-        }
-        startSenderOrFinish();
+    private synchronized void onResult(OrderedBatch batch, OrderedBatch.Taken taken, boolean delivered) {
+        batch.onResult(taken, delivered);
+        // The current batch has skipped the key of a message that an earlier batch has sent.
+        tableMayHaveMore |= current != null && !current.batch().equals(batch);
+        startCallersOrFinish();
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the messages of one database's transactional outbox. Start it in several processes, so that another takes
+ * Delivers the messages of one owner from a database's transactional outbox. Start it in several processes, so that another takes
  * over when one dies; the coordinator elects the process that delivers. Close it before the data source. Thread-safe.
  *
  * <pre>{@code
@@ -40,6 +40,9 @@ public final class OutboxDelivery implements AutoCloseable {
 
     /** The pause between two polls of an empty outbox table. */
     private static final long IDLE_POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** How many times as long as a poll has taken the next pause lasts at least, in case the poll skips many rows. */
+    private static final int PAUSE_PER_POLL_TIME = 4;
 
     /** The pause between two checks for the outbox table, which is created with the first message. */
     private static final long MISSING_TABLE_POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -60,7 +63,7 @@ public final class OutboxDelivery implements AutoCloseable {
 
     private static final long WAIT_AFTER_INTERRUPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The maximum number of threads that call the target. Only one is used unless calls are slow. */
+    /** The maximum number of threads that call the target. Only slow calls need more than the concurrency. */
     private static final int THREADS_MAX = 256;
 
     private final Host host;
@@ -69,6 +72,8 @@ public final class OutboxDelivery implements AutoCloseable {
     private final OutboxTarget target;
     private final TargetCalls targetCalls;
     private final Host.Workforce threads;
+    private final OrderedBatchSender sender;
+    private final Ownership ownership;
     private final DeliveryElection election;
     private final OutboxReporter reporter;
     private volatile boolean closed;
@@ -81,6 +86,12 @@ public final class OutboxDelivery implements AutoCloseable {
     private long lastHealthRefreshNanos;
     private long lastWarningNanos;
     private long deliveredCount;
+    private long lastPollNanos;
+
+    /** The latest reading of the database's clock, and when it had arrived. */
+    private long databaseTimeMs;
+
+    private long databaseTimeReadNanos;
 
     /** Delivered messages whose rows are not removed yet. */
     private final List<WaitingMessage> deliveredAwaitingRemoval = new ArrayList<>();
@@ -92,14 +103,20 @@ public final class OutboxDelivery implements AutoCloseable {
 
     private final Host.Worker worker;
 
-    private OutboxDelivery(Nemcon nemcon, ResourceName resource, DataSource database, OutboxTarget target) {
+    private OutboxDelivery(
+            Nemcon nemcon, ResourceName resource, DataSource database, OutboxTarget target, OutboxSettings settings) {
         this.host = nemcon.agentPort().host();
         this.resource = resource.value();
         this.messages = new WaitingMessages(database);
         this.target = target;
-        this.targetCalls = new TargetCalls(host, target);
+        this.targetCalls = new TargetCalls(host, target, settings.threads());
         this.threads = host.workforce("nemcon-outbox-" + resource + "-target", THREADS_MAX, 0);
-        this.election = new DeliveryElection(host, nemcon.locks().election("outbox/" + resource), "");
+        this.sender = new OrderedBatchSender(host, threads, targetCalls, settings.threads());
+        this.ownership = new Ownership(host, nemcon.locks(), this.resource, settings);
+        String owner = settings.ownerOr(this.resource);
+        nemcon.agentPort().assignOutbox(resource, database, owner);
+        this.election =
+                new DeliveryElection(host, nemcon.locks().election(Ownership.election(this.resource, owner)), "");
         this.reporter = new OutboxReporter(nemcon.agentPort(), resource);
         this.health = new OutboxHealth(this.resource, false, 0, 0, 0, 0, "");
         this.lastWarningNanos = host.nanoTime() - WARNING_INTERVAL_NANOS;
@@ -109,14 +126,20 @@ public final class OutboxDelivery implements AutoCloseable {
     /**
      * Starts the delivery in the background. The database and the receiver may be unreachable at this moment.
      *
-     * @param resource the database's resource name in the coordinator group
+     * @param resource the database's resource name in the coordinator group, which is also the owner of the messages
      * @param database supplies connections outside of transactions. Its user must be able to read, update and delete
      *     rows of the outbox table
      * @param target receives the messages, and is closed with the delivery
      * @throws IllegalArgumentException if {@code resource} is not a valid resource name
      */
     public static OutboxDelivery start(Nemcon nemcon, String resource, DataSource database, OutboxTarget target) {
-        return new OutboxDelivery(nemcon, new ResourceName(resource), database, target);
+        return start(nemcon, resource, database, target, OutboxSettings.defaults());
+    }
+
+    /** Like {@link #start(Nemcon, String, DataSource, OutboxTarget)}, with another concurrency or other owners. */
+    public static OutboxDelivery start(
+            Nemcon nemcon, String resource, DataSource database, OutboxTarget target, OutboxSettings settings) {
+        return new OutboxDelivery(nemcon, new ResourceName(resource), database, target, settings);
     }
 
     /** Returns the health of the outbox, as determined within the last few seconds. Never blocks. */
@@ -129,7 +152,11 @@ public final class OutboxDelivery implements AutoCloseable {
             while (!closed) {
                 long pauseNanos = deliverIfLeader();
                 reporter.report(health);
-                host.sleep(pauseNanos);
+                if (table == null || pauseNanos == 0 || pauseNanos >= RETRY_DELAY_NANOS) {
+                    host.sleep(pauseNanos);
+                } else {
+                    targetCalls.awaitResult(pauseNanos); // The next message of its key may be waiting.
+                }
             }
             drainInFlightMessages();
         } catch (InterruptedException closing) {
@@ -193,10 +220,21 @@ public final class OutboxDelivery implements AutoCloseable {
             health = new OutboxHealth(resource, true, 0, 0, 0, deliveredCount, "");
         } else {
             mayHaveUndecidedRows = messages.mayHaveUndecidedRows(found);
+            readDatabaseClock(found);
             LOG.info("this process now delivers the messages of outbox {}", resource);
         }
         table = found;
         return found;
+    }
+
+    private void readDatabaseClock(OutboxTable outbox) throws SQLException {
+        databaseTimeMs = messages.currentTimeMillis(outbox);
+        databaseTimeReadNanos = host.nanoTime();
+    }
+
+    /** Returns the time by the database's clock, or a little less, so that no message is delivered early. */
+    private long databaseNowMs() {
+        return databaseTimeMs + TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - databaseTimeReadNanos);
     }
 
     private void becomeStandby() {
@@ -239,15 +277,20 @@ public final class OutboxDelivery implements AutoCloseable {
                             pausedTopics.canRetryFailedMessages(topic, nowMs),
                             targetCalls.outstandingMessages()));
         }
-        return deliveredCount == before ? IDLE_POLL_INTERVAL_NANOS : 0; // After a delivery, more may be waiting.
+        if (deliveredCount > before) {
+            return 0; // After a delivery, more may be waiting.
+        }
+        return Math.min(RETRY_DELAY_NANOS, Math.max(IDLE_POLL_INTERVAL_NANOS, PAUSE_PER_POLL_TIME * lastPollNanos));
     }
 
     private void sendBatch(OutboxTable outbox, Selection selection) throws SQLException, InterruptedException {
         if (closed || targetCalls.isFull()) {
             return;
         }
+        long pollStartNanos = host.nanoTime();
         List<WaitingMessage> batch =
-                messages.readBatch(outbox, mayHaveUndecidedRows, selection, host.currentTimeMillis());
+                messages.readBatch(outbox, ownership.rows(), mayHaveUndecidedRows, selection, databaseNowMs());
+        lastPollNanos = batch.isEmpty() ? host.nanoTime() - pollStartNanos : 0;
         if (batch.isEmpty()) {
             return;
         }
@@ -257,12 +300,11 @@ public final class OutboxDelivery implements AutoCloseable {
             return;
         }
         long untilNanos = host.nanoTime() + BATCH_DURATION_MAX_NANOS;
-        new OrderedBatchSender(
-                        host,
-                        threads,
-                        targetCalls,
-                        () -> closed || election.isLeadershipLost() || host.nanoTime() - untilNanos > 0)
-                .send(batch);
+        sender.send(
+                batch.stream()
+                        .map(one -> ownership.mayDeliver(one.owner()) ? one : one.heldBack())
+                        .toList(),
+                () -> closed || election.isLeadershipLost() || host.nanoTime() - untilNanos > 0);
         storeDeliveryResults(outbox);
     }
 
@@ -278,7 +320,7 @@ public final class OutboxDelivery implements AutoCloseable {
                         pausedTopics.onDeliveryFailed(one.message().message().topic(), nowMs));
         results.delivered()
                 .forEach(one -> pausedTopics.onDeliverySucceeded(one.message().topic()));
-        messages.recordFailures(outbox, results.failed(), pausedTopics, nowMs);
+        messages.recordFailures(outbox, results.failed(), pausedTopics, databaseNowMs());
         for (WaitingMessages.FailedDelivery one : results.failed()) {
             warnRateLimited(one.message().message() + " could not be delivered, and will be retried: " + one.reason());
         }
@@ -297,16 +339,18 @@ public final class OutboxDelivery implements AutoCloseable {
         }
         lastHealthRefreshNanos = nowNanos;
         mayHaveUndecidedRows = messages.mayHaveUndecidedRows(outbox);
-        WaitingMessages.Count count = messages.count(outbox);
-        long oldestMs = count.waiting() == 0 ? 0 : Math.max(0, host.currentTimeMillis() - count.oldestWrittenAtMs());
-        health = new OutboxHealth(
-                resource,
-                true,
-                count.waiting(),
-                oldestMs,
-                count.failing(),
-                deliveredCount,
-                describeFault(outbox, count, oldestMs));
+        readDatabaseClock(outbox);
+        ownership.refreshAdopted();
+        OwnedRows owned = ownership.rows();
+        WaitingMessages.Count count = messages.count(outbox, owned, databaseNowMs());
+        // Ages count from the senders' clocks, or from the database's for scheduled messages. Either may be ahead.
+        long nowMs = Math.min(host.currentTimeMillis(), databaseNowMs());
+        long oldestMs = count.waiting() == 0 ? 0 : Math.max(0, nowMs - count.oldestWrittenAtMs());
+        String fault = describeFault(outbox, count, oldestMs);
+        if (fault.isEmpty()) {
+            fault = ownership.describeFault(messages.countOthers(outbox, owned, databaseNowMs()), nowMs);
+        }
+        health = new OutboxHealth(resource, true, count.waiting(), oldestMs, count.failing(), deliveredCount, fault);
         if (!health.isHealthy()) {
             warnRateLimited(health.fault());
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
  * <p>A failed message is retried with growing pauses until it is accepted. Later messages with the same topic and key
  * wait for it, and all others continue.
  *
- * <p>A delivery makes one call at a time. Only if a call has not returned after a second does the delivery continue
+ * <p>A delivery makes one call at a time, unless {@link OutboxSettings#concurrency} allows more. Beyond that, only if a call has not returned after a second does the delivery continue
  * with other messages on another thread.
  */
 @FunctionalInterface

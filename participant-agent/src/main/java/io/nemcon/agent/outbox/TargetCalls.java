@@ -11,9 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,10 +36,10 @@ final class TargetCalls {
     /** Time after which a call without an answer makes the outbox unhealthy. */
     private static final long STUCK_CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The maximum number of threads in calls for one topic that have not timed out. */
+    /** The maximum number of threads in calls for one topic that have not timed out, unless the concurrency is higher. */
     private static final int SLOW_CALLS_PER_TOPIC_MAX = 8;
 
-    /** The maximum number of threads in calls for one topic, including calls that ignore their timeout. */
+    /** The maximum number of threads in calls for one topic, including calls that ignore their timeout. It grows with the limit above. */
     private static final int TOPIC_THREADS_MAX = 32;
 
     /** The maximum number of threads that may be blocked in attempts to deliver the same message. */
@@ -74,6 +76,14 @@ final class TargetCalls {
             return message.message().topic();
         }
 
+        boolean isRunning() {
+            return !completed && thread != null;
+        }
+
+        boolean isSlow(long nowNanos) {
+            return isRunning() && nowNanos - startNanos > SLOW_CALL_NANOS;
+        }
+
         long bodySizeBytes() {
             byte[] body = message.message().body();
             return body == null ? 0 : body.length;
@@ -84,13 +94,23 @@ final class TargetCalls {
     private final OutboxTarget target;
     private final Duration timeout;
     private final boolean interruptible;
+    private final int runningPerTopicMax;
+    private final int threadsPerTopicMax;
 
     /** The calls that have not ended, or still occupy a thread; the oldest first. */
     private final Set<Call> calls = new LinkedHashSet<>();
 
     private Results results = new Results(new ArrayList<>(), new ArrayList<>());
 
-    TargetCalls(Host host, OutboxTarget target) {
+    /** Completed while there are results that have not been taken. */
+    private CompletableFuture<Void> hasResults = new CompletableFuture<>();
+
+    /** The number of calls that occupy a thread. */
+    private int threadsInCalls;
+
+    TargetCalls(Host host, OutboxTarget target, int concurrency) {
+        this.runningPerTopicMax = Math.max(SLOW_CALLS_PER_TOPIC_MAX, concurrency);
+        this.threadsPerTopicMax = TOPIC_THREADS_MAX + runningPerTopicMax - SLOW_CALLS_PER_TOPIC_MAX;
         this.host = host;
         this.target = target;
         this.timeout = target.timeout();
@@ -112,6 +132,7 @@ final class TargetCalls {
                 count(calls, one -> one.completed && one.message.message().id().equals(id));
         Call call = new Call(message, host.nanoTime(), resultCallback);
         calls.add(call);
+        threadsInCalls++;
         return () -> invokeTarget(call, hungCalls < THREADS_PER_MESSAGE_MAX);
     }
 
@@ -136,6 +157,7 @@ final class TargetCalls {
 
     private synchronized void onTargetReturned(Call call) {
         call.thread = null;
+        threadsInCalls--;
         Thread.interrupted(); // Clear any interrupt, which was meant for this call and not for the next one.
         if (call.completed) {
             calls.remove(call);
@@ -156,6 +178,7 @@ final class TargetCalls {
             } else {
                 results.failed().add(new FailedDelivery(call.message, failure));
             }
+            hasResults.complete(null);
         }
         call.resultCallback.accept(failure == null);
     }
@@ -190,7 +213,25 @@ final class TargetCalls {
     synchronized Results takeResults() {
         Results taken = results;
         results = new Results(new ArrayList<>(), new ArrayList<>());
+        hasResults = new CompletableFuture<>();
         return taken;
+    }
+
+    synchronized boolean hasResults() {
+        return hasResults.isDone();
+    }
+
+    /** Waits until there is a result to take, at most for the given time. */
+    void awaitResult(long nanos) throws InterruptedException {
+        CompletableFuture<Void> awaited;
+        synchronized (this) {
+            awaited = hasResults;
+        }
+        try {
+            host.await(awaited, nanos);
+        } catch (TimeoutException | ExecutionException none) {
+            // The caller polls the table in either case.
+        }
     }
 
     /** Returns the messages that are in flight, or whose results have not been taken. */
@@ -215,26 +256,41 @@ final class TargetCalls {
                 || inFlight.stream().mapToLong(Call::bodySizeBytes).sum() >= batches * WaitingMessages.BATCH_BYTES_MAX;
     }
 
-    /** Returns the topics for which a thread is still waiting for an answer. */
+    /** Returns the topics for which a thread has waited for an answer for longer than {@link #SLOW_CALL_NANOS}. */
     synchronized Set<String> slowTopics() {
+        long nowNanos = host.nanoTime();
         return calls.stream()
-                .filter(call -> !call.completed && call.thread != null)
+                .filter(call -> call.isSlow(nowNanos))
                 .map(Call::topic)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the topics that have reached one of their limits. */
+    /** Returns the topics that have reached one of their limits, and are not expected to fall below it soon. */
     synchronized Set<String> topicsAtLimit() {
-        Set<String> full = new HashSet<>();
+        long nowNanos = host.nanoTime();
+        return topicsWhere(subset -> count(subset, call -> call.thread != null) >= threadsPerTopicMax
+                || count(subset, call -> call.isSlow(nowNanos)) >= runningPerTopicMax
+                || reachesBatchLimit(
+                        subset.stream().filter(call -> !call.completed).toList(), 1));
+    }
+
+    /** Returns the topics that may not occupy another thread at this moment. */
+    synchronized Set<String> topicsWithoutFreeThread() {
+        if (threadsInCalls < runningPerTopicMax) {
+            return Set.of();
+        }
+        return topicsWhere(subset -> count(subset, call -> call.thread != null) >= threadsPerTopicMax
+                || count(subset, Call::isRunning) >= runningPerTopicMax);
+    }
+
+    private Set<String> topicsWhere(Predicate<List<Call>> condition) {
+        Set<String> found = new HashSet<>();
         callsByTopic().forEach((topic, subset) -> {
-            if (count(subset, call -> call.thread != null) >= TOPIC_THREADS_MAX
-                    || count(subset, call -> call.thread != null && !call.completed) >= SLOW_CALLS_PER_TOPIC_MAX
-                    || reachesBatchLimit(
-                            subset.stream().filter(call -> !call.completed).toList(), 1)) {
-                full.add(topic);
+            if (condition.test(subset)) {
+                found.add(topic);
             }
         });
-        return full;
+        return found;
     }
 
     private Map<String, List<Call>> callsByTopic() {
@@ -248,8 +304,8 @@ final class TargetCalls {
     /** Describes the target's problem and its remedy; empty if there is none. */
     synchronized String describeFault() {
         for (Map.Entry<String, List<Call>> topic : callsByTopic().entrySet()) {
-            if (count(topic.getValue(), call -> call.thread != null) >= TOPIC_THREADS_MAX) {
-                return "topic " + topic.getKey() + " is not delivered, because " + TOPIC_THREADS_MAX + " calls of the"
+            if (count(topic.getValue(), call -> call.thread != null) >= threadsPerTopicMax) {
+                return "topic " + topic.getKey() + " is not delivered, because " + threadsPerTopicMax + " calls of the"
                         + " target have never returned: give the target's client a timeout, and restart this process";
             }
         }

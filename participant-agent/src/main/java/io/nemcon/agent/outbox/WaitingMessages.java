@@ -2,7 +2,9 @@ package io.nemcon.agent.outbox;
 
 import io.nemcon.agent.outbox.WaitingMessage.OrderingKey;
 import io.nemcon.client.outbox.internal.HeaderText;
+import io.nemcon.client.outbox.internal.MessageId;
 import io.nemcon.client.outbox.internal.OutboxTable;
+import io.nemcon.client.outbox.internal.OwnerTag;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -33,6 +35,9 @@ final class WaitingMessages {
 
     /** Matches the id too, because a table that was dropped and recreated reuses sequence numbers. */
     private static final String WHERE_SEQ_AND_ID = " WHERE seq = ? AND id = ?";
+
+    /** Holds for a row w unless it is scheduled for after a time, which is the parameter. */
+    private static final String DUE = "(w.retry_at IS NULL OR w.failures > 0 OR w.retry_at <= ?)";
 
     private static final long RETRY_DELAY_MIN_MS = 500;
     private static final long RETRY_DELAY_MAX_MS = 30_000;
@@ -85,14 +90,18 @@ final class WaitingMessages {
     /**
      * Reads the oldest messages in order. It uses a single statement, so that a message is never seen without those
      * that were committed before it was written. Skips messages that wait for a retry, and all others with the same
-     * topic and key.
+     * topic and key. Also skips messages that are scheduled for later, and those that follow them with the same topic
+     * and key.
+     *
+     * @param nowMs by the database's clock
      */
-    List<WaitingMessage> readBatch(OutboxTable table, boolean mayHaveUndecidedRows, Selection selection, long nowMs)
+    List<WaitingMessage> readBatch(
+            OutboxTable table, OwnedRows owned, boolean mayHaveUndecidedRows, Selection selection, long nowMs)
             throws SQLException {
         List<WaitingMessage> found = new ArrayList<>();
         long dueMs = selection.includeRetries() ? nowMs : Long.MIN_VALUE;
-        List<Object> values = new ArrayList<>(List.of(dueMs, dueMs));
-        String sql = buildSelectSql(table, mayHaveUndecidedRows, buildConditionsSql(selection, values));
+        List<Object> values = new ArrayList<>(List.of(dueMs, nowMs, dueMs, nowMs));
+        String sql = buildSelectSql(table, owned, mayHaveUndecidedRows, buildConditionsSql(selection, values));
         try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
                 PreparedStatement select = limited.get().prepareStatement(sql)) {
             for (int i = 0; i < values.size(); i++) {
@@ -145,17 +154,25 @@ final class WaitingMessages {
         return "(" + "?, ".repeat(items.size() - 1) + "?)";
     }
 
-    private static String buildSelectSql(OutboxTable table, boolean mayHaveUndecidedRows, String conditions) {
+    private static String buildSelectSql(
+            OutboxTable table, OwnedRows owned, boolean mayHaveUndecidedRows, String conditions) {
         return "SELECT o.seq, o.id, o.topic, o.message_key, o.headers, o.body, o.written_at, o.failures"
                 + (mayHaveUndecidedRows ? ", s.seq" : "")
                 + " FROM (SELECT n.seq, SUM(n.bytes) OVER (ORDER BY n.seq) - n.bytes AS"
                 + " bytes_before FROM (SELECT w.seq, COALESCE(OCTET_LENGTH(w.body), 0) AS bytes FROM " + table.table()
-                + " w WHERE (w.retry_at IS NULL OR w.retry_at <= ?) AND NOT EXISTS (SELECT 1 FROM " + table.table()
-                + " f WHERE f.retry_at > ? AND f.topic = w.topic AND f.message_key = w.message_key)"
+                + " w WHERE (w.retry_at IS NULL OR w.retry_at <= ? OR (w.failures = 0 AND w.retry_at <= ?)) AND "
+                + owned.sql("w")
+                + " AND " + notBlockedSql(table, owned, "f.failures > 0 OR (f.retry_at > ? AND f.seq < w.seq)")
                 + conditions + " ORDER BY w.seq LIMIT " + BATCH_MAX + ") n) b JOIN " + table.table()
                 + " o ON o.seq = b.seq"
                 + (mayHaveUndecidedRows ? " LEFT JOIN " + table.settledView() + " s ON s.seq = o.seq" : "")
                 + " WHERE b.bytes_before < " + BATCH_BYTES_MAX + " ORDER BY o.seq";
+    }
+
+    /** Returns the condition that no row f of w's topic and key waits beyond a time, which is its first parameter. */
+    private static String notBlockedSql(OutboxTable table, OwnedRows owned, String blocks) {
+        return "NOT EXISTS (SELECT 1 FROM " + table.table() + " f WHERE f.retry_at > ? AND f.topic = w.topic"
+                + " AND f.message_key = w.message_key AND (" + blocks + ") AND " + owned.sql("f") + ")";
     }
 
     private static WaitingMessage messageOf(ResultSet row, boolean mayHaveUndecidedRows) throws SQLException {
@@ -165,9 +182,13 @@ final class WaitingMessages {
                 row.getString(4),
                 row.getBytes(6),
                 HeaderText.parse(row.getString(5)),
-                Instant.ofEpochMilli(row.getLong(7)));
+                Instant.ofEpochMilli(MessageId.sentAtMs(row.getString(2), row.getLong(7))));
         return new WaitingMessage(
-                row.getLong(1), message, row.getInt(8), !mayHaveUndecidedRows || row.getObject(9) != null);
+                row.getLong(1),
+                message,
+                OwnerTag.parse(row.getString(5)),
+                row.getInt(8),
+                !mayHaveUndecidedRows || row.getObject(9) != null);
     }
 
     /** Removes delivered messages. */
@@ -255,15 +276,56 @@ final class WaitingMessages {
     /** Numbers of waiting messages. Times are by the senders' clocks. */
     record Count(long waiting, long failing, long oldestWrittenAtMs) {}
 
-    Count count(OutboxTable table) throws SQLException {
+    /** Counts a delivery's messages, without those that wait for their time or behind such a message. */
+    Count count(OutboxTable table, OwnedRows owned, long nowMs) throws SQLException {
         try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
                 PreparedStatement select = limited.get()
-                        .prepareStatement(
-                                "SELECT COUNT(*), COUNT(n.retry_at), MIN(n.written_at) FROM (SELECT retry_at, written_at FROM "
-                                        + table.table() + " ORDER BY seq LIMIT " + COUNTED_ROWS_MAX + ") n");
-                ResultSet row = select.executeQuery()) {
-            row.next();
-            return new Count(row.getLong(1), row.getLong(2), row.getLong(3));
+                        .prepareStatement("SELECT COUNT(*), COUNT(NULLIF(n.failures, 0)), MIN(n.written_at) FROM"
+                                + " (SELECT w.failures, w.written_at FROM " + table.table() + " w WHERE "
+                                + owned.sql("w")
+                                + " AND " + DUE + " AND "
+                                + notBlockedSql(table, owned, "f.failures = 0 AND f.seq < w.seq")
+                                + " ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX + ") n")) {
+            select.setLong(1, nowMs);
+            select.setLong(2, nowMs);
+            try (ResultSet row = select.executeQuery()) {
+                row.next();
+                return new Count(row.getLong(1), row.getLong(2), row.getLong(3));
+            }
+        }
+    }
+
+    /** The messages of another owner that are due. {@code latestRetryAtMs} is 0 if none has been refused. */
+    record Backlog(OwnerTag owner, long waiting, long oldestWrittenAtMs, long latestRetryAtMs) {}
+
+    /** Counts the messages that a delivery does not read, by owner, the oldest first. */
+    List<Backlog> countOthers(OutboxTable table, OwnedRows owned, long nowMs) throws SQLException {
+        List<Backlog> found = new ArrayList<>();
+        try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
+                PreparedStatement select = limited.get()
+                        .prepareStatement("SELECT n.tag, COUNT(*), MIN(n.written_at), MAX(CASE WHEN n.failures > 0 THEN"
+                                + " n.retry_at ELSE 0 END) FROM (SELECT " + OwnerTag.sql("w.headers")
+                                + " AS tag, w.failures, w.written_at, w.retry_at FROM " + table.table()
+                                + " w WHERE NOT "
+                                + owned.sql("w") + " AND " + DUE + " AND NOT EXISTS (SELECT 1 FROM " + table.table()
+                                + " f WHERE f.retry_at > ? AND f.topic = w.topic AND f.message_key = w.message_key"
+                                + " AND f.failures = 0 AND f.seq < w.seq) ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX
+                                + ") n GROUP BY n.tag ORDER BY 3")) {
+            select.setLong(1, nowMs);
+            select.setLong(2, nowMs);
+            try (ResultSet rows = select.executeQuery()) {
+                while (rows.next()) {
+                    found.add(new Backlog(
+                            OwnerTag.parse(rows.getString(1)), rows.getLong(2), rows.getLong(3), rows.getLong(4)));
+                }
+            }
+        }
+        return found;
+    }
+
+    long currentTimeMillis(OutboxTable table) throws SQLException {
+        try (TimeLimitedConnection limited = new TimeLimitedConnection(database)) {
+            return table.currentTimeMillis(limited.get());
         }
     }
 

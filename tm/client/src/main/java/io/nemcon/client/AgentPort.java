@@ -14,6 +14,7 @@ import io.nemcon.node.recent.OutboxProblem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,16 @@ public interface AgentPort {
     default CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
         return CompletableFuture.completedFuture(null);
     }
+
+    /** Reserves the outbox messages that this client sends to a database from now on for the deliveries of an owner. */
+    default void assignOutbox(ResourceName resource, DataSource database, String owner) {}
+
+    /**
+     * Like {@link #assignOutbox}, for all other databases of this client.
+     *
+     * @param owner null for each database's resource name
+     */
+    default void assignOutboxes(@Nullable String owner) {}
 
     /**
      * Sends the reports of commits that databases have decided for this process, which otherwise wait for up to a

@@ -1,5 +1,6 @@
 package io.nemcon.client;
 
+import io.nemcon.client.outbox.internal.OutboxOwners;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,11 +37,13 @@ final class ClientAgentPort implements AgentPort {
     private final boolean standalone;
     private final GroupChannel channel;
     private final Sessions sessions;
+    private final OutboxOwners outboxOwners;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable AutoCloseable agent;
     private boolean closed;
 
-    ClientAgentPort(Host host, NemconConfig config, GroupChannel channel, Sessions sessions) {
+    ClientAgentPort(
+            Host host, NemconConfig config, GroupChannel channel, Sessions sessions, OutboxOwners outboxOwners) {
         Path folder = config.folder();
         this.host = host;
         this.ledgerFolder = folder == null ? "" : folder.toAbsolutePath().toString();
@@ -47,6 +51,7 @@ final class ClientAgentPort implements AgentPort {
         this.standalone = config.kind() == SessionKind.AGENT;
         this.channel = channel;
         this.sessions = sessions;
+        this.outboxOwners = outboxOwners;
     }
 
     @Override
@@ -104,6 +109,16 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public CompletableFuture<Void> reportOutbox(OutboxProblem problem) {
         return channel.reportOutbox(problem);
+    }
+
+    @Override
+    public void assignOutbox(ResourceName resource, DataSource database, String owner) {
+        outboxOwners.assign(resource, database, owner);
+    }
+
+    @Override
+    public void assignOutboxes(@Nullable String owner) {
+        outboxOwners.assignAll(owner);
     }
 
     @Override

@@ -90,7 +90,7 @@ final class NemconClient implements Nemcon {
         this.registry = manager.synchronizationRegistry();
         this.enlister = manager.enlister();
         this.outboxes = new Outboxes(host, enlister);
-        this.agentPort = new ClientAgentPort(host, config, channel, sessions);
+        this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners());
         this.services = new GroupRegistry(host, config.name(), channel, sessions, config.requestTimeout());
         sessions.claims().measuredBy(metrics);
         metrics.opened(new State(sessions));

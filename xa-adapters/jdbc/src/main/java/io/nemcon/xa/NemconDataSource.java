@@ -7,6 +7,7 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -112,6 +113,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      */
     @Override
     public Connection getConnection() throws SQLException {
+        ResourceInUse.onConnect(name);
         Branch branch = enlister.enlist(name, this::begin);
         if (branch == null && transactionRequired) {
             throw new SQLException(
@@ -276,12 +278,17 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      */
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
+        if (type == ResourceName.class) { // The outbox asks for the name through the application's wrappers.
+            return type.cast(name);
+        }
         return type.isInstance(this) ? type.cast(this) : pool.dataSource().unwrap(type);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return type.isInstance(this) || pool.dataSource().isWrapperFor(type);
+        return type == ResourceName.class
+                || type.isInstance(this)
+                || pool.dataSource().isWrapperFor(type);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.nemcon.client.outbox;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each message arrives at least once. It always has the id that {@code send} returned, so a receiver can tell when
- * it comes again. Messages of one topic and key arrive in the order in which they were sent, if that was in one
+ * it comes again. Messages of one owner, topic and key arrive in the order in which they were sent, if that was in one
  * transaction, or if the later transaction began after the earlier one had committed.
  */
 public interface Outbox {
@@ -40,6 +41,9 @@ public interface Outbox {
      * of {@link #bodyMax}. A whole message then fits into the mebibyte that Kafka accepts by default.
      */
     int OVERHEAD_MAX = 45_000;
+
+    /** Maximum number of days that {@link #notBefore} may lie in the future. */
+    int DELAY_DAYS_MAX = 3_660;
 
     /**
      * Sends a text, as UTF-8.
@@ -70,4 +74,25 @@ public interface Outbox {
 
     /** Returns an outbox with another limit for the number of bytes of a body. The receiver has to accept them too. */
     Outbox bodyMax(int bytes);
+
+    /**
+     * Returns an outbox whose messages are delivered only by the deliveries of this owner. By default the owner is that
+     * of this client's {@code OutboxDelivery} for the database, or else the resource name of the data source.
+     *
+     * @param name 1 to 64 of the characters {@code a-z A-Z 0-9 . _ -}
+     * @throws IllegalArgumentException if the name is not valid
+     */
+    default Outbox owner(String name) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support owners");
+    }
+
+    /**
+     * Returns an outbox whose messages wait until the database's clock has reached this time. The order of a key is
+     * kept, so later messages with the same topic and key wait too.
+     *
+     * @throws IllegalArgumentException if the time is more than {@link #DELAY_DAYS_MAX} days away
+     */
+    default Outbox notBefore(Instant time) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support scheduled messages");
+    }
 }

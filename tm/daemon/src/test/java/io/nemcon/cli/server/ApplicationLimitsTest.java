@@ -192,6 +192,7 @@ class ApplicationLimitsTest {
                 acquire("shop/a"),
                 acquire("election/shop/leader"),
                 acquire("election/outbox/orders"),
+                acquire("election/outbox/orders/mailer"),
                 acquire("nemcon-call/" + gtrid + "/1-ab"),
                 new LockCommand.AcquireJoined(gtrid, acquire("shop/b")),
                 new LockCommand.AskBack(new LockName("shop/a")),

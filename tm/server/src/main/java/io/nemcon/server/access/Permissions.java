@@ -100,7 +100,7 @@ record Permissions(Credential credential, Credentials all, LedgerFacts facts) {
         } else if (name.startsWith(OUTBOX_ELECTIONS)) {
             require(
                     credential.resources(),
-                    name.substring(OUTBOX_ELECTIONS.length()),
+                    name.substring(OUTBOX_ELECTIONS.length()).split("/", 2)[0], // An owner may follow the resource.
                     "deliver the outbox of",
                     "resources");
         } else if (name.startsWith(Topics.ELECTIONS)) {

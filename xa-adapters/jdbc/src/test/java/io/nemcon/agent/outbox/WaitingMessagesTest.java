@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Set;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,9 @@ class WaitingMessagesTest {
 
     private List<String> read(Selection wanted, long nowMs) throws SQLException {
         return new WaitingMessages(database)
-                .readBatch(OutboxTable.H2, false, wanted, nowMs).stream()
+                        .readBatch(
+                                OutboxTable.H2, new OwnedRows(Set.of("orders"), true, Set.of()), false, wanted, nowMs)
+                        .stream()
                         .map(one -> one.message().text())
                         .toList();
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxMessage;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -14,19 +15,26 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import jakarta.transaction.Transaction;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +53,7 @@ abstract class OutboxConformance {
     protected NemconDataSource orders;
     protected Outbox outbox;
     private OutboxDelivery delivery;
+    private String url;
 
     /** The URL of an empty database. */
     protected abstract String emptyDatabase() throws Exception;
@@ -57,7 +66,7 @@ abstract class OutboxConformance {
 
     @BeforeEach
     void open() throws Exception {
-        String url = emptyDatabase();
+        url = emptyDatabase();
         nemcon = Nemcon.open(NemconConfig.inMemory());
         orders = configured(NemconDataSource.builder(nemcon, "orders").url(url)).build();
         outbox = nemcon.outbox(orders);
@@ -293,6 +302,140 @@ abstract class OutboxConformance {
                 .hasMessageContaining("with its key and headers");
         nemcon.userTransaction().rollback();
         assertThat(texts()).isEqualTo(List.of("a2"));
+    }
+
+    private void update(String sql) throws SQLException {
+        try (Connection connection = orders.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate(sql);
+        }
+    }
+
+    @Test
+    void applicationsThatShareTheTableDeliverOnlyTheirOwnMessagesAlsoWhileOneIsDown() throws Exception {
+        List<String> billed = new CopyOnWriteArrayList<>();
+        try (Nemcon other = Nemcon.open(NemconConfig.inMemory());
+                NemconDataSource billing = configured(
+                                NemconDataSource.builder(other, "billing").url(url))
+                        .build()) {
+            OutboxDelivery.start(other, "billing", billing, message -> {}).close();
+            other.outbox(billing).alsoWithoutTransaction().send("orders", "a", "invoice");
+            update("UPDATE " + table() + " SET failures = 1, retry_at = " + Long.MAX_VALUE);
+            other.outbox(billing).alsoWithoutTransaction().send("orders", "b", "reminder");
+            refused.add("c1");
+            deliver();
+            committed("a1", "b1", "c1");
+            awaitTexts("a1", "b1");
+
+            update("UPDATE " + table() + " SET failures = 0, retry_at = NULL");
+            try (OutboxDelivery ofBilling =
+                    OutboxDelivery.start(other, "billing", billing, message -> billed.add(message.text()))) {
+                await().atMost(SOON)
+                        .until(() -> billed.size() >= 2 && ofBilling.health().active());
+            }
+        }
+
+        assertThat(billed).containsExactly("invoice", "reminder");
+        assertThat(texts()).containsExactly("a1", "b1");
+    }
+
+    /** Writes a row with the statement of releases that knew no owners. */
+    private void sendAsEarlierRelease(String key, String text) throws SQLException {
+        try (Connection connection = orders.getConnection();
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO " + table()
+                        + " (id, topic, message_key, headers, body, written_at) VALUES (?, 'orders', ?, ?, ?, ?)")) {
+            insert.setString(1, UUID.randomUUID().toString());
+            insert.setString(2, key);
+            insert.setString(3, "owner%3Abilling=&type=old");
+            insert.setBytes(4, text.getBytes(StandardCharsets.UTF_8));
+            insert.setLong(5, System.currentTimeMillis());
+            insert.executeUpdate();
+        }
+    }
+
+    @Test
+    void messagesOfAnEarlierReleaseAndOfAFormerNameKeepTheirPlaceAmongTheOthers() throws Exception {
+        outbox.alsoWithoutTransaction().owner("shop").send("orders", "a", "a1");
+        sendAsEarlierRelease("a", "a2");
+        committed("a3");
+        sendAsEarlierRelease("a", "a4");
+        delivery = OutboxDelivery.start(
+                nemcon,
+                "orders",
+                orders,
+                this::receive,
+                OutboxSettings.defaults().otherOwners(List.of("shop")));
+        awaitTexts("a4");
+
+        assertThat(texts()).containsExactly("a1", "a2", "a3", "a4");
+        assertThat(received.get(0).headers()).isEmpty();
+        assertThat(received.get(1).headers()).isEqualTo(Map.of("owner:billing", "", "type", "old"));
+    }
+
+    @Test
+    void messagesOfAnOwnerWithoutADeliveryAreReportedAndNotDelivered() throws Exception {
+        outbox.alsoWithoutTransaction().owner("shop").send("orders", "a", "left behind");
+        update("UPDATE " + table() + " SET written_at = written_at - 3600000");
+        committed("a1");
+        deliver();
+
+        await().atMost(SOON).until(() -> !delivery.health().isHealthy());
+        assertThat(delivery.health().fault()).contains("1 message of the owner shop", "move --from shop --to orders");
+        assertThat(delivery.health().waiting()).isZero();
+        assertThat(texts()).containsExactly("a1");
+    }
+
+    @Test
+    void asManyKeysAsTheConcurrencyAllowsAreDeliveredAtOnceAndEachInOrder() throws Exception {
+        int concurrency = 12;
+        List<String> keys =
+                "abcdefghijklmnopqrst".chars().mapToObj(Character::toString).toList();
+        committed(keys.stream()
+                .flatMap(key -> IntStream.range(0, 5).mapToObj(i -> key + i))
+                .toArray(String[]::new));
+        CountDownLatch together = new CountDownLatch(concurrency);
+        Set<String> keysInCalls = ConcurrentHashMap.newKeySet();
+        AtomicInteger violations = new AtomicInteger();
+        OutboxTarget target = message -> {
+            if (!keysInCalls.add(message.key()) || keysInCalls.size() > concurrency) {
+                violations.incrementAndGet();
+            }
+            together.countDown();
+            together.await();
+            received.add(message);
+            keysInCalls.remove(message.key());
+        };
+        delivery = OutboxDelivery.start(
+                nemcon, "orders", orders, target, OutboxSettings.defaults().concurrency(concurrency));
+        await().atMost(SOON).until(() -> received.size() >= 5 * keys.size());
+
+        assertThat(violations).hasValue(0);
+        for (String key : keys) {
+            assertThat(texts().stream().filter(text -> text.startsWith(key)))
+                    .containsExactly(key + 0, key + 1, key + 2, key + 3, key + 4);
+        }
+    }
+
+    @Test
+    void aScheduledMessageHoldsUpOnlyTheLaterOnesOfItsKeyAndIsNoBacklog() throws Exception {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        committed("a1");
+        outbox.alsoWithoutTransaction().notBefore(tomorrow).send("orders", "a", "a2");
+        committed("a3");
+        outbox.alsoWithoutTransaction().notBefore(Instant.MIN).send("orders", "b", "b1");
+        deliver();
+        awaitTexts("a1", "b1");
+        await().atMost(SOON).until(() -> delivery.health().active());
+
+        assertThat(texts()).containsExactly("a1", "b1");
+        assertThat(delivery.health().waiting()).isZero();
+        assertThat(delivery.health().fault()).isEmpty();
+
+        update("UPDATE " + table() + " SET retry_at = retry_at - "
+                + Duration.ofDays(1).toMillis());
+        awaitTexts("a3");
+        assertThat(texts()).containsExactly("a1", "b1", "a2", "a3");
+        assertThat(received.get(2).writtenAt()).isBefore(tomorrow.minus(Duration.ofHours(1)));
     }
 
     protected static void execute(String url, String... statements) throws SQLException {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxMessage;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -118,6 +119,31 @@ class TroubledTargetIT {
 
         released.complete(null);
         awaitReceived("other topic", "other key", "hangs", "same key");
+    }
+
+    @Test
+    void withSeveralThreadsHangingAndRefusedMessagesHoldUpTheirOwnKeysAlone() throws Exception {
+        for (int key = 0; key < 10; key++) { // more than the slow calls that a single thread allows
+            outbox.send("partner", "key " + key, "hangs");
+        }
+        for (int i = 0; i < 600; i++) { // more than one batch
+            outbox.send("partner", "key 0", "same key");
+        }
+        outbox.send("partner", "refused", "poison");
+        outbox.send("partner", "refused", "after the poison");
+        outbox.send("partner", "good", "other key");
+        delivery = OutboxDelivery.start(
+                nemcon,
+                "orders",
+                database,
+                this::receive,
+                OutboxSettings.defaults().concurrency(12));
+        awaitReceived("other key");
+        assertThat(hanging).hasValue(10);
+
+        released.complete(null);
+        await().atMost(SOON).until(() -> received.size() >= 611);
+        assertThat(received).hasSize(611).doesNotContain("after the poison");
     }
 
     private interface InterruptibleTarget extends OutboxTarget {

@@ -22,7 +22,7 @@ public final class HeaderText {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Returns the headers in their order. */
+    /** Returns the headers in their order. Skips the {@link OwnerTag}. */
     public static Map<String, String> parse(String text) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String header : text.split("&")) {

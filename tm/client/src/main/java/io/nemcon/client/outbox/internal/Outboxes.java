@@ -24,6 +24,7 @@ public final class Outboxes {
 
     private final Host host;
     private final Enlister enlister;
+    private final OutboxOwners owners = new OutboxOwners();
     private final Map<DataSource, OutboxTable> seen = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Data sources that have proved that they take part in transactions. */
@@ -37,7 +38,11 @@ public final class Outboxes {
 
     /** Returns the outbox in this data source's database. Asks the database nothing yet. */
     public Outbox of(DataSource dataSource) {
-        return new TableOutbox(this, dataSource, false, Outbox.BODY_MAX);
+        return new TableOutbox(this, dataSource, false, Outbox.BODY_MAX, null, null);
+    }
+
+    public OutboxOwners owners() {
+        return owners;
     }
 
     boolean inTransaction() {

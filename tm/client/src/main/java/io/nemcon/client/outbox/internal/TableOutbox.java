@@ -1,6 +1,7 @@
 package io.nemcon.client.outbox.internal;
 
 import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.node.host.Host;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +29,25 @@ final class TableOutbox implements Outbox {
     private final boolean alone;
     private final int bodyMax;
 
-    TableOutbox(Outboxes client, DataSource dataSource, boolean alone, int bodyMax) {
+    /** Null if the client determines the owner. */
+    private final @Nullable OwnerTag owner;
+
+    /** Null if the messages are due at once. */
+    private final @Nullable Instant notBefore;
+
+    TableOutbox(
+            Outboxes client,
+            DataSource dataSource,
+            boolean alone,
+            int bodyMax,
+            @Nullable OwnerTag owner,
+            @Nullable Instant notBefore) {
         this.client = client;
         this.dataSource = dataSource;
         this.alone = alone;
         this.bodyMax = bodyMax;
+        this.owner = owner;
+        this.notBefore = notBefore;
     }
 
     @Override
@@ -58,15 +76,17 @@ final class TableOutbox implements Outbox {
         long nowMs = host.currentTimeMillis();
         String id = MessageId.next(nowMs, host.randomLong(), host.randomLong());
         OutboxTable table;
-        try (Connection connection = OwnStatements.connect(dataSource)) {
+        try (ResourceInUse resource = ResourceInUse.watch();
+                Connection connection = OwnStatements.connect(dataSource)) {
             requireCommit(connection, topic, inTransaction);
             table = write(connection, inTransaction, insert -> {
+                OwnerTag tag = owner == null ? client.owners().of(dataSource, resource.latest()) : owner;
                 insert.setString(1, id);
                 insert.setString(2, topic);
                 insert.setString(3, key);
-                insert.setString(4, encoded);
+                insert.setString(4, tag.prefix() + encoded);
                 insert.setBytes(5, body);
-                insert.setLong(6, nowMs);
+                bindTimes(insert, nowMs);
             });
         }
         if (inTransaction && !client.participants().contains(dataSource)) {
@@ -74,6 +94,18 @@ final class TableOutbox implements Outbox {
             client.participants().add(dataSource);
         }
         return id;
+    }
+
+    /** A scheduled message's age counts from its time, so that the wait is no backlog. Its id tells when it was sent. */
+    private void bindTimes(PreparedStatement insert, long nowMs) throws SQLException {
+        if (notBefore == null) {
+            insert.setLong(6, nowMs);
+            insert.setNull(7, Types.BIGINT);
+        } else {
+            long dueMs = notBefore.plusNanos(Duration.ofMillis(1).toNanos() - 1).toEpochMilli(); // rounded up
+            insert.setLong(6, Math.max(nowMs, dueMs));
+            insert.setLong(7, dueMs);
+        }
     }
 
     private interface Values {
@@ -179,7 +211,7 @@ final class TableOutbox implements Outbox {
 
     @Override
     public Outbox alsoWithoutTransaction() {
-        return new TableOutbox(client, dataSource, true, bodyMax);
+        return new TableOutbox(client, dataSource, true, bodyMax, owner, notBefore);
     }
 
     @Override
@@ -187,7 +219,23 @@ final class TableOutbox implements Outbox {
         if (bytes < 1) {
             throw new IllegalArgumentException("bodyMax must be at least 1 byte, but is " + bytes);
         }
-        return new TableOutbox(client, dataSource, alone, bytes);
+        return new TableOutbox(client, dataSource, alone, bytes, owner, notBefore);
+    }
+
+    @Override
+    public Outbox owner(String name) {
+        return new TableOutbox(client, dataSource, alone, bodyMax, new OwnerTag(name, true), notBefore);
+    }
+
+    @Override
+    public Outbox notBefore(Instant time) {
+        if (time.isAfter(
+                Instant.ofEpochMilli(client.host().currentTimeMillis()).plus(Duration.ofDays(DELAY_DAYS_MAX)))) {
+            throw new IllegalArgumentException("a message can wait for at most " + DELAY_DAYS_MAX
+                    + " days (DELAY_DAYS_MAX), but notBefore is " + time);
+        }
+        return new TableOutbox(
+                client, dataSource, alone, bodyMax, owner, time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time);
     }
 
     @Override
