@@ -8,12 +8,18 @@ import picocli.CommandLine.HelpCommand;
         name = "outbox",
         mixinStandardHelpOptions = true,
         description = {
-            "Lists, retries and drops outbox messages that their receiver refuses.",
+            "Lists, retries and drops outbox messages, and moves them to another owner.",
             "A refused message is retried automatically, at least once a minute. Later messages with the same topic"
                     + " and key wait for it."
         },
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {OutboxListCommand.class, OutboxRetryCommand.class, OutboxDropCommand.class, HelpCommand.class},
+        subcommands = {
+            OutboxListCommand.class,
+            OutboxRetryCommand.class,
+            OutboxDropCommand.class,
+            OutboxMoveCommand.class,
+            HelpCommand.class
+        },
         footer = {
             "",
             "The password comes from --password-file, from the variable NEMCON_PASSWORD, or from a prompt"

@@ -70,15 +70,15 @@ final class OutboxOptions {
     }
 
     /**
-     * Changes refused messages, and says how many.
+     * Changes messages, and says how many.
      *
+     * @param sql a statement that ends with a condition
      * @param message the number of the only one; null for all
      * @throws SQLException if there is none
      */
     void change(Connection connection, String sql, @Nullable Long message, PrintWriter out, String done)
             throws SQLException, IOException {
-        String refused = sql + " WHERE failures > 0" + (message == null ? "" : " AND seq = ?");
-        try (PreparedStatement change = connection.prepareStatement(refused)) {
+        try (PreparedStatement change = connection.prepareStatement(sql + (message == null ? "" : " AND seq = ?"))) {
             if (message != null) {
                 change.setLong(1, message);
             }
@@ -87,11 +87,16 @@ final class OutboxOptions {
                 throw new SQLException("message " + message
                         + " was not refused, or has been delivered in the meantime: see nemcon" + " outbox list");
             }
-            if (inJson) {
-                out.println(CommandAnswer.json(json -> json.writeNumberField(done, changed)));
-            } else {
-                say(Plurals.count(changed, "message", "messages") + " " + done);
-            }
+            report(changed, out, done);
+        }
+    }
+
+    /** Says how many messages were changed. */
+    void report(int changed, PrintWriter out, String done) throws IOException {
+        if (inJson) {
+            out.println(CommandAnswer.json(json -> json.writeNumberField(done, changed)));
+        } else {
+            say(Plurals.count(changed, "message", "messages") + " " + done);
         }
     }
 

@@ -31,9 +31,17 @@ final class OutboxRetryCommand implements Callable<Integer> {
             description = "The message's number in 'nemcon outbox list' (default: all).")
     private @Nullable Long message;
 
+    @Option(names = "--owner", paramLabel = "OWNER", description = "Only the messages of this owner (default: all).")
+    private @Nullable String owner;
+
     @Override
     public Integer call() throws IOException {
         return options.run((connection, table, out) -> options.change(
-                connection, "UPDATE " + table.table() + " SET failures = 0, retry_at = NULL", message, out, "retried"));
+                connection,
+                "UPDATE " + table.table() + " SET failures = 0, retry_at = NULL WHERE failures > 0 AND "
+                        + OwnerRows.of(owner),
+                message,
+                out,
+                "retried"));
     }
 }

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.outbox.Outbox;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,5 +107,52 @@ class OutboxCommandTest {
         assertThat(err.toString()).contains("1 message retried");
         assertThat(run("list", "--output", "json")).isZero();
         assertThat(out.toString()).contains("\"waiting\":1", "\"refused\":[]");
+    }
+
+    @Test
+    void messagesAreCountedByOwnerAndMovedWithTheirHeaders() throws Exception {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            Outbox outbox = nemcon.outbox(database).alsoWithoutTransaction();
+            outbox.owner("shop").send("mails", "anna", null, Map.of("type", "a&b"));
+            outbox.owner("shop2").send("mails", "anna", "of another owner");
+            outbox.send("mails", "anna", null, Map.of("type", "old"));
+            outbox.send("invoices", "anna", "of another topic");
+        }
+        refuse("seq <= 2");
+        assertThat(run("list")).isZero();
+        assertThat(err.toString()).contains("1 message of shop\n", "2 messages without an owner");
+        assertThat(run("retry", "--owner", "shop2")).isZero();
+        assertThat(err.toString()).contains("1 message retried");
+
+        assertThat(run("move", "--to", "store")).as("whose?").isEqualTo(2);
+        assertThat(run("move", "--from", "shop", "--to", "a'b")).isEqualTo(2);
+        assertThat(run("move", "--from", "nobody", "--to", "store")).isEqualTo(1);
+        assertThat(run("move", "--from", "shop", "--to", "store", "--output", "json"))
+                .isZero();
+        assertThat(out.toString()).isEqualTo("{\"moved\":1}\n");
+        assertThat(run("move", "--unowned", "--topic", "mails", "--to", "store"))
+                .isZero();
+
+        assertThat(run("list", "--owner", "store", "--output", "json")).isZero();
+        assertThat(out.toString()).contains("\"owners\":[{\"owner\":\"store\",\"waiting\":2}]");
+        try (Statement statement = open.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT LISTAGG(headers, ' ') WITHIN GROUP (ORDER BY seq) FROM PUBLIC.NEMCON_OUTBOX")) {
+            row.next();
+            assertThat(row.getString(1)).isEqualTo("owner:store&type=a%26b owner:shop2& owner:store&type=old ");
+        }
+    }
+
+    @Test
+    void aScheduledMessageIsListedAndCanBeDroppedButIsNotRetriedEarly() throws Exception {
+        Instant tomorrow = Instant.ofEpochMilli(System.currentTimeMillis()).plus(Duration.ofDays(1));
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
+            nemcon.outbox(database).alsoWithoutTransaction().notBefore(tomorrow).send("mails", "anna", "reminder");
+        }
+
+        assertThat(run("retry")).isZero();
+        assertThat(run("list")).isZero();
+        assertThat(out.toString()).isEqualTo("1 to mails with key anna, scheduled for " + tomorrow + "\n");
+        assertThat(run("drop", "--message", "1")).isZero();
     }
 }
