@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxHealth;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.agent.outbox.TargetProvider;
 import io.nemcon.client.Nemcon;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.function.BiFunction;
 
 /** Delivers the messages of the databases whose configuration says where to. Thread-safe. */
 final class AgentOutboxes implements AutoCloseable {
@@ -25,9 +27,11 @@ final class AgentOutboxes implements AutoCloseable {
     AgentOutboxes(Nemcon nemcon, List<ResourceAddress> resources) {
         for (ResourceAddress address : resources) {
             if (!targetOf(address).isEmpty()) {
+                OutboxSettings settings = settingsOf(address);
                 HikariDataSource database = open(address);
                 databases.add(database);
-                deliveries.add(OutboxDelivery.start(nemcon, address.name().value(), database, targetFor(address)));
+                deliveries.add(
+                        OutboxDelivery.start(nemcon, address.name().value(), database, targetFor(address), settings));
             }
         }
     }
@@ -38,6 +42,11 @@ final class AgentOutboxes implements AutoCloseable {
 
     /** Returns why this resource's outbox can't be delivered as configured; empty if it can, or is not to be. */
     static String whyNoTarget(ResourceAddress address) {
+        try {
+            settingsOf(address);
+        } catch (IllegalArgumentException wrong) {
+            return String.valueOf(wrong.getMessage());
+        }
         if (targetOf(address).isEmpty()) {
             return "";
         }
@@ -48,6 +57,57 @@ final class AgentOutboxes implements AutoCloseable {
             return "resource." + address.name() + "." + ResourceKey.OUTBOX + "=" + targetOf(address) + ": "
                     + wrong.getMessage();
         }
+    }
+
+    /** @throws IllegalArgumentException if a value is wrong, or has no effect; the message names its key */
+    static OutboxSettings settingsOf(ResourceAddress address) {
+        OutboxSettings settings = OutboxSettings.defaults();
+        settings =
+                apply(address, ResourceKey.OUTBOX_CONCURRENCY, settings, (to, value) -> to.concurrency(number(value)));
+        settings = apply(address, ResourceKey.OUTBOX_OWNER, settings, OutboxSettings::owner);
+        settings = apply(
+                address,
+                ResourceKey.OUTBOX_OTHER_OWNERS,
+                settings,
+                (to, value) -> to.otherOwners(List.of(value.split("\\s*,\\s*", -1))));
+        return apply(address, ResourceKey.OUTBOX_ADOPT, settings, (to, value) -> to.adopt(flag(value)));
+    }
+
+    private static OutboxSettings apply(
+            ResourceAddress address,
+            String field,
+            OutboxSettings settings,
+            BiFunction<OutboxSettings, String, OutboxSettings> setter) {
+        String value = address.properties().get(OURS + field);
+        if (value == null) {
+            return settings;
+        }
+        String setting = new ResourceKey(address.name().value(), field).key() + "=" + value;
+        if (targetOf(address).isEmpty()) {
+            throw new IllegalArgumentException(setting + " has no effect, because "
+                    + new ResourceKey(address.name().value(), ResourceKey.OUTBOX).key() + " is not set");
+        }
+        try {
+            return setter.apply(settings, value.strip());
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(setting + ": " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static int number(String value) {
+        try {
+            return Integer.parseInt(value);
+        } catch (NumberFormatException wrong) {
+            throw new IllegalArgumentException(
+                    "the value must be a number from 1 to " + OutboxSettings.CONCURRENCY_MAX, wrong);
+        }
+    }
+
+    private static boolean flag(String value) {
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException("the value must be true or false");
+        }
+        return value.equals("true");
     }
 
     private static OutboxTarget targetFor(ResourceAddress address) {

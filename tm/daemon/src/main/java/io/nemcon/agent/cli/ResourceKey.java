@@ -28,12 +28,28 @@ record ResourceKey(String resource, String field) implements Setting {
 
     static final String OUTBOX = "outbox";
 
+    static final String OUTBOX_CONCURRENCY = "outbox.concurrency";
+    static final String OUTBOX_OWNER = "outbox.owner";
+    static final String OUTBOX_OTHER_OWNERS = "outbox.otherOwners";
+    static final String OUTBOX_ADOPT = "outbox.adopt";
+
     /** Begins the settings of the outbox's target. */
     static final String OUTBOX_PROPERTY = "outbox.property.";
 
     /** Fields that are for the resource's adapter, and not for its driver. */
     static final List<String> OF_ADAPTER = List.of(
-            CLASS, WITNESS_SCHEMA, MODE, "redo.folder", "redo.keep", "redo.keepInDatabase", "redo.sizeMax", OUTBOX);
+            CLASS,
+            WITNESS_SCHEMA,
+            MODE,
+            "redo.folder",
+            "redo.keep",
+            "redo.keepInDatabase",
+            "redo.sizeMax",
+            OUTBOX,
+            OUTBOX_CONCURRENCY,
+            OUTBOX_OWNER,
+            OUTBOX_OTHER_OWNERS,
+            OUTBOX_ADOPT);
 
     static final String PROPERTY = "property.";
 
@@ -82,6 +98,11 @@ record ResourceKey(String resource, String field) implements Setting {
             case "redo.sizeMax" ->
                 "maximum size of all redo files; above it the oldest are deleted early (default:" + " 100GB)";
             case OUTBOX -> "where messages of the outbox are delivered: kafka (default: by applications)";
+            case OUTBOX_CONCURRENCY -> "threads that call the outbox target at once, 1 to 128 (default: 1)";
+            case OUTBOX_OWNER -> "owner whose messages are delivered (default: " + resource + ")";
+            case OUTBOX_OTHER_OWNERS -> "further owners whose messages are delivered, separated by commas";
+            case OUTBOX_ADOPT ->
+                "whether messages without an owner, or of senders without a delivery, are delivered too (default: true)";
             default ->
                 field.startsWith(OUTBOX_PROPERTY)
                         ? "a setting of the outbox target, such as bootstrap.servers"

@@ -217,4 +217,34 @@ class AgentConfigTest {
                 .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
                 .hasMessageContaining("no database is configured");
     }
+
+    private ResourceAddress orders(String... keys) throws Exception {
+        return AgentConfig.read(
+                        file("group.nodes=tm1:7650", "resource.orders.url=jdbc:h2:mem:orders", String.join("\n", keys)),
+                        Map.of(),
+                        List.of())
+                .resources()
+                .get(0);
+    }
+
+    @Test
+    void theKeysOfAnOutboxBecomeItsSettings() throws Exception {
+        ResourceAddress orders = orders(
+                "resource.orders.outbox=kafka",
+                "resource.orders.outbox.concurrency=32",
+                "resource.orders.outbox.owner=store",
+                "resource.orders.outbox.otherOwners=shop, web",
+                "resource.orders.outbox.adopt=false");
+
+        assertThat(AgentOutboxes.settingsOf(orders))
+                .hasToString("OutboxSettings[concurrency=32, owner=store, otherOwners=[shop, web], adopt=false]");
+    }
+
+    @Test
+    void aKeyOfAnOutboxIsRefusedIfItIsWrongOrHasNoEffect() throws Exception {
+        assertThat(AgentOutboxes.whyNoTarget(orders("resource.orders.outbox=kafka", "resource.orders.outbox.adopt=no")))
+                .isEqualTo("resource.orders.outbox.adopt=no: the value must be true or false");
+        assertThat(AgentOutboxes.whyNoTarget(orders("resource.orders.outbox.concurrency=8")))
+                .contains("has no effect, because resource.orders.outbox is not set");
+    }
 }

@@ -60,12 +60,26 @@ public class OutboxAutoConfiguration {
                 .open(settings);
     }
 
+    @Bean
+    static OwnerAssignment nemconOutboxOwnerAssignment(Environment environment, ListableBeanFactory beans) {
+        return new OwnerAssignment(environment, beans);
+    }
+
     /** Is never lazy, because no other bean would ever ask for it. */
     @Bean
     @Lazy(false)
     OutboxDeliveries nemconOutboxDeliveries(
-            Nemcon nemcon, ObjectProvider<OutboxTarget> target, ListableBeanFactory beans, ClosedLast opened) {
-        return new OutboxDeliveries(nemcon, target.getIfAvailable(), beans, opened);
+            Nemcon nemcon,
+            ObjectProvider<OutboxTarget> target,
+            ListableBeanFactory beans,
+            ClosedLast opened,
+            Environment environment) {
+        return new OutboxDeliveries(
+                nemcon,
+                target.getIfAvailable(),
+                OutboxProperties.of(environment).settings(),
+                beans,
+                opened);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.agent.outbox.OutboxMessage;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.ClosedLast;
@@ -27,6 +28,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 final class OutboxDeliveries implements AutoCloseable {
 
     private final Nemcon nemcon;
+    private final OutboxSettings settings;
     private final Map<String, OutboxDelivery> byDatabase = new LinkedHashMap<>();
     private final List<Consumer<OutboxDelivery>> observers = new ArrayList<>();
     private boolean closed;
@@ -55,8 +57,14 @@ final class OutboxDeliveries implements AutoCloseable {
         }
     }
 
-    OutboxDeliveries(Nemcon nemcon, @Nullable OutboxTarget target, ListableBeanFactory beans, ClosedLast opened) {
+    OutboxDeliveries(
+            Nemcon nemcon,
+            @Nullable OutboxTarget target,
+            OutboxSettings settings,
+            ListableBeanFactory beans,
+            ClosedLast opened) {
         this.nemcon = nemcon;
+        this.settings = settings;
         if (target != null) {
             beans.getBeansOfType(DataSource.class, false, true)
                     .values()
@@ -80,7 +88,7 @@ final class OutboxDeliveries implements AutoCloseable {
         HikariDataSource pool = unwrap(database, HikariDataSource.class);
         if (pool == null || !pool.isReadOnly()) { // the messages of a replica are delivered from its primary
             String name = database.name().value();
-            OutboxDelivery delivery = OutboxDelivery.start(nemcon, name, database, new Shared(target));
+            OutboxDelivery delivery = OutboxDelivery.start(nemcon, name, database, new Shared(target), settings);
             byDatabase.put(name, delivery);
             observers.forEach(observer -> observer.accept(delivery));
         }

@@ -8,10 +8,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.nemcon.agent.outbox.OutboxMessage;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -21,6 +23,7 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -154,5 +157,66 @@ class OutboxAutoConfigurationIT {
                 .withPropertyValues("nemcon.outbox.target=kafka")
                 .run(context ->
                         assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("nemcon-kafka"));
+    }
+
+    static class EarlySender {
+
+        @Bean
+        String sent(Nemcon nemcon, DataSource orders) throws java.sql.SQLException {
+            return nemcon.outbox(orders).alsoWithoutTransaction().send("orders", null, "hello");
+        }
+    }
+
+    private static void requireOwner(ApplicationContextRunner application, String tag) {
+        application
+                .withPropertyValues("nemcon.datasource.orders.url=jdbc:h2:mem:outbox_boot_owner")
+                .withUserConfiguration(EarlySender.class)
+                .run(context -> assertThat(PlainSql.number(
+                                context.getBean("orders", DataSource.class),
+                                "SELECT COUNT(*) FROM PUBLIC.NEMCON_OUTBOX WHERE headers = '" + tag + "'"))
+                        .isOne());
+    }
+
+    @Test
+    void aMessageThatIsSentDuringTheStartBelongsToTheApplicationThatWillDeliverIt() {
+        requireOwner(
+                application.withBean(OutboxTarget.class, () -> message -> {
+                    throw new IOException("no room");
+                }),
+                "owner:orders&");
+    }
+
+    @Test
+    void withoutATargetMessagesMayBeAdoptedUnlessTheirOwnerIsSet() {
+        requireOwner(application, "sender:orders&");
+        requireOwner(application.withPropertyValues("nemcon.outbox.owner=mailer"), "owner:mailer&");
+    }
+
+    @Test
+    void theMessagesOfOtherOwnersAreDeliveredIfTheyAreListed() {
+        CountDownLatch received = new CountDownLatch(2);
+        application
+                .withPropertyValues(
+                        "nemcon.outbox.other-owners=shop,store",
+                        "nemcon.outbox.concurrency=2",
+                        "nemcon.outbox.adopt=false")
+                .withBean(OutboxTarget.class, () -> message -> received.countDown())
+                .run(context -> {
+                    for (String owner : new String[] {"shop", "store"}) {
+                        context.getBean(Nemcon.class)
+                                .outbox(context.getBean("orders", DataSource.class))
+                                .alsoWithoutTransaction()
+                                .owner(owner)
+                                .send("orders", null, "hello");
+                    }
+                    assertThat(received.await(1, TimeUnit.MINUTES)).isTrue();
+                });
+    }
+
+    @Test
+    void aConcurrencyOutOfRangeIsRefusedByName() {
+        application.withPropertyValues("nemcon.outbox.concurrency=0").run(context -> assertThat(
+                        context.getStartupFailure())
+                .hasStackTraceContaining("nemcon.outbox.concurrency: the concurrency of an outbox must be"));
     }
 }
