@@ -29,6 +29,7 @@ import picocli.CommandLine.HelpCommand;
             WatchesBenchmark.class,
             MetricsBenchmark.class,
             IdleBenchmark.class,
+            OutboxBenchmark.class,
             ReportCommand.class,
             HelpCommand.class
         },
