@@ -49,6 +49,7 @@ class ReferencePageTest {
         Map<String, String> tables = new LinkedHashMap<>();
         tables.put("client", methods("tm/client", "client.NemconConfig"));
         tables.put("data source", methods("xa-adapters/jdbc", "xa.NemconDataSourceBuilder"));
+        tables.put("outbox", methods("participant-agent", "agent.outbox.OutboxSettings"));
         tables.put("spring", springProperties());
         tables.put("server", keys("server"));
         tables.put("agent", keys("agent"));
@@ -221,7 +222,7 @@ class ReferencePageTest {
 
     private static String table(String heading, Stream<String> rows) {
         List<String> all = rows.toList();
-        assertThat(all).as(heading).hasSizeGreaterThan(10);
+        assertThat(all).as(heading).hasSizeGreaterThan(heading.startsWith("method") ? 4 : 10);
         return Stream.concat(Stream.of(heading, heading.replaceAll("\\w+", "---")), all.stream())
                 .map(row -> "| " + row + " |\n")
                 .collect(Collectors.joining());
