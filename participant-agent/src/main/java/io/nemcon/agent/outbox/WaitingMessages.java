@@ -36,9 +36,6 @@ final class WaitingMessages {
     /** Matches the id too, because a table that was dropped and recreated reuses sequence numbers. */
     private static final String WHERE_SEQ_AND_ID = " WHERE seq = ? AND id = ?";
 
-    /** Holds for a row w unless it is scheduled for after a time, which is the parameter. */
-    private static final String DUE = "(w.retry_at IS NULL OR w.failures > 0 OR w.retry_at <= ?)";
-
     private static final long RETRY_DELAY_MIN_MS = 500;
     private static final long RETRY_DELAY_MAX_MS = 30_000;
     private static final int RETRY_DELAY_DOUBLINGS_MAX = 10;
@@ -98,30 +95,39 @@ final class WaitingMessages {
     List<WaitingMessage> readBatch(
             OutboxTable table, OwnedRows owned, boolean mayHaveUndecidedRows, Selection selection, long nowMs)
             throws SQLException {
-        List<WaitingMessage> found = new ArrayList<>();
-        long dueMs = selection.includeRetries() ? nowMs : Long.MIN_VALUE;
-        List<Object> values = new ArrayList<>(List.of(dueMs, nowMs, dueMs, nowMs));
-        String sql = buildSelectSql(table, owned, mayHaveUndecidedRows, buildConditionsSql(selection, values));
-        try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
-                PreparedStatement select = limited.get().prepareStatement(sql)) {
-            for (int i = 0; i < values.size(); i++) {
-                select.setObject(i + 1, values.get(i));
-            }
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    found.add(messageOf(rows, mayHaveUndecidedRows));
-                }
-            }
-        }
-        return found;
+        long retryDueMs = selection.includeRetries() ? nowMs : Long.MIN_VALUE;
+        OutboxQuery query = new OutboxQuery(table)
+                .add("SELECT o.seq, o.id, o.topic, o.message_key, o.headers, o.body, o.written_at, o.failures"
+                        + (mayHaveUndecidedRows ? ", s.seq" : "")
+                        + " FROM (SELECT n.seq, SUM(n.bytes) OVER (ORDER BY n.seq) - n.bytes AS bytes_before"
+                        + " FROM (SELECT w.seq, COALESCE(OCTET_LENGTH(w.body), 0) AS bytes FROM " + table.table()
+                        + " w")
+                .add(
+                        " WHERE (w.retry_at IS NULL OR w.retry_at <= ? OR (w.failures = 0 AND w.retry_at <= ?))",
+                        retryDueMs,
+                        nowMs)
+                .add(" AND " + owned.sql("w"))
+                .andNotBlocked(
+                        retryDueMs,
+                        "(f.failures > 0 OR (f.retry_at > ? AND f.seq < w.seq)) AND " + owned.sql("f"),
+                        nowMs);
+        addConditions(query, selection);
+        query.add(" ORDER BY w.seq LIMIT " + BATCH_MAX + ") n) b JOIN " + table.table() + " o ON o.seq = b.seq"
+                + (mayHaveUndecidedRows ? " LEFT JOIN " + table.settledView() + " s ON s.seq = o.seq" : "")
+                + " WHERE b.bytes_before < " + BATCH_BYTES_MAX + " ORDER BY o.seq");
+        return run(query, row -> messageOf(row, mayHaveUndecidedRows));
     }
 
-    /** Returns the SQL of a selection, and adds the values of its parameters. */
-    private static String buildConditionsSql(Selection selection, List<Object> values) {
-        StringBuilder sql = new StringBuilder();
+    private <T> List<T> run(OutboxQuery query, OutboxQuery.RowReader<T> reader) throws SQLException {
+        try (TimeLimitedConnection limited = new TimeLimitedConnection(database)) {
+            return query.run(limited.get(), reader);
+        }
+    }
+
+    private static void addConditions(OutboxQuery query, Selection selection) {
         if (!selection.topics().isEmpty()) {
-            sql.append(selection.onlyListedTopics() ? " AND w.topic IN " : " AND w.topic NOT IN ");
-            sql.append(addPlaceholders(selection.topics(), values));
+            query.add(selection.onlyListedTopics() ? " AND w.topic IN " : " AND w.topic NOT IN ")
+                    .addList(selection.topics());
         }
         List<Long> withoutKey = new ArrayList<>();
         Map<String, List<String>> keys = new TreeMap<>();
@@ -139,40 +145,12 @@ final class WaitingMessages {
             }
         }
         if (!withoutKey.isEmpty()) {
-            sql.append(" AND w.seq NOT IN ").append(addPlaceholders(withoutKey, values));
+            query.add(" AND w.seq NOT IN ").addList(withoutKey);
         }
-        keys.forEach((topic, items) -> {
-            values.add(topic);
-            sql.append(" AND (w.topic <> ? OR w.message_key IS NULL OR w.message_key NOT IN ");
-            sql.append(addPlaceholders(items, values)).append(')');
-        });
-        return sql.toString();
-    }
-
-    private static String addPlaceholders(Collection<?> items, List<Object> values) {
-        values.addAll(items);
-        return "(" + "?, ".repeat(items.size() - 1) + "?)";
-    }
-
-    private static String buildSelectSql(
-            OutboxTable table, OwnedRows owned, boolean mayHaveUndecidedRows, String conditions) {
-        return "SELECT o.seq, o.id, o.topic, o.message_key, o.headers, o.body, o.written_at, o.failures"
-                + (mayHaveUndecidedRows ? ", s.seq" : "")
-                + " FROM (SELECT n.seq, SUM(n.bytes) OVER (ORDER BY n.seq) - n.bytes AS"
-                + " bytes_before FROM (SELECT w.seq, COALESCE(OCTET_LENGTH(w.body), 0) AS bytes FROM " + table.table()
-                + " w WHERE (w.retry_at IS NULL OR w.retry_at <= ? OR (w.failures = 0 AND w.retry_at <= ?)) AND "
-                + owned.sql("w")
-                + " AND " + notBlockedSql(table, owned, "f.failures > 0 OR (f.retry_at > ? AND f.seq < w.seq)")
-                + conditions + " ORDER BY w.seq LIMIT " + BATCH_MAX + ") n) b JOIN " + table.table()
-                + " o ON o.seq = b.seq"
-                + (mayHaveUndecidedRows ? " LEFT JOIN " + table.settledView() + " s ON s.seq = o.seq" : "")
-                + " WHERE b.bytes_before < " + BATCH_BYTES_MAX + " ORDER BY o.seq";
-    }
-
-    /** Returns the condition that no row f of w's topic and key waits beyond a time, which is its first parameter. */
-    private static String notBlockedSql(OutboxTable table, OwnedRows owned, String blocks) {
-        return "NOT EXISTS (SELECT 1 FROM " + table.table() + " f WHERE f.retry_at > ? AND f.topic = w.topic"
-                + " AND f.message_key = w.message_key AND (" + blocks + ") AND " + owned.sql("f") + ")";
+        keys.forEach((topic, items) -> query.add(
+                        " AND (w.topic <> ? OR w.message_key IS NULL OR w.message_key NOT IN ", topic)
+                .addList(items)
+                .add(")"));
     }
 
     private static WaitingMessage messageOf(ResultSet row, boolean mayHaveUndecidedRows) throws SQLException {
@@ -278,21 +256,13 @@ final class WaitingMessages {
 
     /** Counts a delivery's messages, without those that wait for their time or behind such a message. */
     Count count(OutboxTable table, OwnedRows owned, long nowMs) throws SQLException {
-        try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
-                PreparedStatement select = limited.get()
-                        .prepareStatement("SELECT COUNT(*), COUNT(NULLIF(n.failures, 0)), MIN(n.written_at) FROM"
-                                + " (SELECT w.failures, w.written_at FROM " + table.table() + " w WHERE "
-                                + owned.sql("w")
-                                + " AND " + DUE + " AND "
-                                + notBlockedSql(table, owned, "f.failures = 0 AND f.seq < w.seq")
-                                + " ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX + ") n")) {
-            select.setLong(1, nowMs);
-            select.setLong(2, nowMs);
-            try (ResultSet row = select.executeQuery()) {
-                row.next();
-                return new Count(row.getLong(1), row.getLong(2), row.getLong(3));
-            }
-        }
+        OutboxQuery query = new OutboxQuery(table)
+                .add("SELECT COUNT(*), COUNT(NULLIF(n.failures, 0)), MIN(n.written_at) FROM (SELECT w.failures,"
+                        + " w.written_at FROM " + table.table() + " w WHERE " + owned.sql("w"))
+                .andDue(owned.sql("f"), nowMs)
+                .add(" ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX + ") n");
+        return run(query, row -> new Count(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .get(0);
     }
 
     /** The messages of another owner that are due. {@code latestRetryAtMs} is 0 if none has been refused. */
@@ -300,27 +270,17 @@ final class WaitingMessages {
 
     /** Counts the messages that a delivery does not read, by owner, the oldest first. */
     List<Backlog> countOthers(OutboxTable table, OwnedRows owned, long nowMs) throws SQLException {
-        List<Backlog> found = new ArrayList<>();
-        try (TimeLimitedConnection limited = new TimeLimitedConnection(database);
-                PreparedStatement select = limited.get()
-                        .prepareStatement("SELECT n.tag, COUNT(*), MIN(n.written_at), MAX(CASE WHEN n.failures > 0 THEN"
-                                + " n.retry_at ELSE 0 END) FROM (SELECT " + OwnerTag.sql("w.headers")
-                                + " AS tag, w.failures, w.written_at, w.retry_at FROM " + table.table()
-                                + " w WHERE NOT "
-                                + owned.sql("w") + " AND " + DUE + " AND NOT EXISTS (SELECT 1 FROM " + table.table()
-                                + " f WHERE f.retry_at > ? AND f.topic = w.topic AND f.message_key = w.message_key"
-                                + " AND f.failures = 0 AND f.seq < w.seq) ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX
-                                + ") n GROUP BY n.tag ORDER BY 3")) {
-            select.setLong(1, nowMs);
-            select.setLong(2, nowMs);
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new Backlog(
-                            OwnerTag.parse(rows.getString(1)), rows.getLong(2), rows.getLong(3), rows.getLong(4)));
-                }
-            }
-        }
-        return found;
+        OutboxQuery query = new OutboxQuery(table)
+                .add(
+                        "SELECT n.tag, COUNT(*), MIN(n.written_at), MAX(CASE WHEN n.failures > 0 THEN n.retry_at ELSE 0 END)"
+                                + " FROM (SELECT " + OwnerTag.sql("w.headers")
+                                + " AS tag, w.failures, w.written_at, w.retry_at"
+                                + " FROM " + table.table() + " w WHERE NOT " + owned.sql("w"))
+                .andDue("NOT " + owned.sql("f"), nowMs)
+                .add(" ORDER BY w.seq LIMIT " + COUNTED_ROWS_MAX + ") n GROUP BY n.tag ORDER BY 3");
+        return run(
+                query,
+                row -> new Backlog(OwnerTag.parse(row.getString(1)), row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 
     long currentTimeMillis(OutboxTable table) throws SQLException {

@@ -53,7 +53,7 @@ public final class OutboxOwners {
     private static @Nullable ResourceName nameOf(DataSource database) {
         try {
             return database.isWrapperFor(ResourceName.class) ? database.unwrap(ResourceName.class) : null;
-        } catch (SQLException | UnsupportedOperationException doesNotUnwrap) {
+        } catch (SQLException | RuntimeException doesNotUnwrap) {
             return null;
         }
     }

@@ -145,7 +145,9 @@ public enum OutboxTable {
                             + (Outbox.HEADERS_MAX + OwnerTag.LENGTH_MAX) + ") NOT NULL,"
                             + " body VARBINARY(100000000), written_at BIGINT NOT NULL, failures INT DEFAULT 0 NOT NULL,"
                             + " failure VARCHAR(2000), retry_at BIGINT)",
-                    "CREATE INDEX IF NOT EXISTS PUBLIC.NEMCON_OUTBOX_RETRY ON " + table() + " (retry_at)");
+                    "CREATE INDEX IF NOT EXISTS PUBLIC.NEMCON_OUTBOX_RETRY ON " + table() + " (retry_at)",
+                    "CREATE INDEX IF NOT EXISTS PUBLIC.NEMCON_OUTBOX_KEY ON " + table()
+                            + " (topic, message_key, retry_at)");
         }
 
         @Override
