@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
+import io.nemcon.agent.outbox.OutboxSettings;
+import io.nemcon.agent.outbox.OutboxTarget;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +36,27 @@ class H2OutboxTest extends OutboxConformance {
             assertThat(mailed.get(1, TimeUnit.MINUTES)).isEqualTo(id + " hello");
             assertThat(delivery.health().isHealthy()).isTrue();
         }
+    }
+
+    /** As docs/outbox.md has it. */
+    @Test
+    void aMessageOfAnotherKeyPassesAReminderForTomorrow() throws Exception {
+        OutboxTarget target = message -> mail(message.id(), message.text());
+        String text = "please rate your order";
+        nemcon.userTransaction().begin();
+        nemcon.outbox(orders)
+                .notBefore(Instant.now().plus(Duration.ofHours(24)))
+                .send("reminders", "order-17", text);
+        String id = outbox.send("reminders", "order-18", "hello");
+        nemcon.userTransaction().commit();
+
+        OutboxDelivery delivery = OutboxDelivery.start(
+                nemcon, "orders", orders, target, OutboxSettings.defaults().concurrency(32));
+        try (delivery) {
+            assertThat(mailed.get(1, TimeUnit.MINUTES)).isEqualTo(id + " hello");
+        }
+
+        assertThat(count()).isOne();
     }
 
     /** Else all of them would come again if the process died. */

@@ -150,6 +150,22 @@ class OneDatabaseIT {
         assertThat(results).containsOnly(kind.equals("PostgreSQL") ? List.of(1) : List.of(1, 2));
     }
 
+    @Test
+    void aMessageThatIsSentThroughSpringBootsPoolNamesTheApplication() {
+        try (ConfigurableApplicationContext application = start(stock("H2"), "spring.application.name=billing")) {
+            Outbox outbox = application.getBean(Nemcon.class).outbox(application.getBean(DataSource.class));
+            ThrowingCallable send = () -> outbox.alsoWithoutTransaction().send("invoices", null, "due");
+
+            assertThat(catchThrowable(send)).isNull();
+            inTransaction(application, jdbc -> assertThat(catchThrowable(send)).isNull());
+
+            assertThat(application
+                            .getBean(JdbcTemplate.class)
+                            .queryForList("select headers from nemcon_outbox", String.class))
+                    .containsExactly("sender:billing&", "sender:billing&");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"MySQL, lock", "MySQL, outbox", "H2, lock", "H2, outbox"})
     void aSchemaChangeThatCommitsIsNotCombinedWithALockOrAnOutbox(String kind, String partner) throws SQLException {
