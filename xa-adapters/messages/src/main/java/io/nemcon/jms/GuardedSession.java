@@ -16,8 +16,8 @@ import jakarta.jms.TopicSubscriber;
 import jakarta.jms.XASession;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -59,7 +59,7 @@ final class GuardedSession {
      * Consumers that the application has closed after they received a message of a group. Closing one gives its groups
      * to other consumers, which would then work on a group beside the unfinished transaction.
      */
-    private final Set<MessageConsumer> held = ConcurrentHashMap.newKeySet();
+    private final Queue<MessageConsumer> held = new ConcurrentLinkedQueue<>();
 
     /** Held while a message is sent, and while a listener's session receives. */
     private final ReentrantLock working = new ReentrantLock();
@@ -178,8 +178,7 @@ final class GuardedSession {
 
     /** Called after the transaction has committed or rolled back, at the latest. */
     void closeHeldConsumers() throws JMSException {
-        for (MessageConsumer consumer : held) {
-            held.remove(consumer);
+        for (MessageConsumer consumer = held.poll(); consumer != null; consumer = held.poll()) {
             consumer.close();
         }
     }
