@@ -481,6 +481,7 @@
         <module>samples/shop</module>
         <module>samples/three-services</module>
         <module>tm/testing/benchmarks/starters/atomikos</module>
+        <module>tm/testing/benchmarks/starters/messages</module>
         <module>tm/testing/benchmarks/starters/narayana</module>
         <module>tm/testing/benchmarks/starters/nemcon</module>
       </modules>

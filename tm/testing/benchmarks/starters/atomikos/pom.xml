@@ -34,4 +34,15 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- What ../messages/measure.sh needs in addition. -->
+      <id>messages</id>
+      <!-- The same client as the others have. -->
+      <properties><artemis.version>2.40.0</artemis.version></properties>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-artemis</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -34,4 +34,15 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- What ../messages/measure.sh needs in addition. -->
+      <id>messages</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-artemis</artifactId></dependency>
+        <dependency><groupId>io.agroal</groupId><artifactId>agroal-spring-boot-starter</artifactId><version>2.7.1</version></dependency>
+        <dependency><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

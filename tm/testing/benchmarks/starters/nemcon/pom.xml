@@ -22,4 +22,13 @@
   <build>
     <sourceDirectory>../shop</sourceDirectory>
   </build>
+  <profiles>
+    <profile>
+      <!-- What ../messages/measure.sh needs in addition. -->
+      <id>messages</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-artemis</artifactId></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
