@@ -89,7 +89,7 @@ public final class NemconConnectionFactoryBuilder {
 
     /**
      * Sets the maximum number of sessions of one connection. A transaction keeps one for each of its threads until it
-     * has ended. Default: {@value #SESSIONS}.
+     * has ended. Sessions that listeners keep are not counted. Default: {@value #SESSIONS}.
      *
      * @throws IllegalArgumentException if it is less than 1
      */
