@@ -146,7 +146,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
         } catch (SQLException e) {
             // The error code is not enough: if the branch had ended, a second insert would commit a false marker.
             if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_TABLE)
-                    || Objects.equals(markers.rows().number(connection), insert.table())) {
+                    || Objects.equals(markers.rows().awaitNumber(connection), insert.table())) {
                 throw e;
             }
             marker = Witness.NONE;

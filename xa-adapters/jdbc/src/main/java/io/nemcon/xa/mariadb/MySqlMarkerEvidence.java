@@ -27,7 +27,7 @@ final class MySqlMarkerEvidence extends MarkerEvidence {
     @Override
     @Nullable
     Long tableNumber(Connection connection) throws SQLException {
-        return rows.number(connection);
+        return rows.awaitNumber(connection);
     }
 
     @Override
