@@ -402,11 +402,23 @@ final class RecoveryRound {
         }
         if (message.isEmpty()) {
             health.recordBranchFinished(step instanceof RecoveryStep.Commit);
+            warnIfMessagesWereHeldBack(branch);
         }
         Heuristic heuristic = resource.endedByItself(branch);
         return heuristic == null
                 ? protocol.onCommandCompleted(step, message.isEmpty())
                 : protocol.onHeuristicOutcome(step, heuristic, message);
+    }
+
+    private void warnIfMessagesWereHeldBack(Listed finished) {
+        BranchId branch = finished.branch();
+        if (branch != null && BranchId.isOfBroker(branch.number())) {
+            LOG.warn(
+                    "resource {}: the broker held the messages of tx {} back until its recovery, so later messages of"
+                            + " their queues and groups may have overtaken them",
+                    resource.name(),
+                    branch.gtrid());
+        }
     }
 
     private void logCommandResult(String command, Listed branch, String message) {

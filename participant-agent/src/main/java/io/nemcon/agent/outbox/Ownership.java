@@ -188,7 +188,8 @@ final class Ownership {
                         + (name.isEmpty() ? " without an owner" : " of the owner " + name) + " waited for up to "
                         + Durations.rounded(nowMs - backlog.oldestWrittenAtMs())
                         + ", and no delivery is known for that owner: start one, or run nemcon outbox move "
-                        + (name.isEmpty() ? "--unowned" : "--from " + name) + " --to " + owner;
+                        + (name.isEmpty() ? "--unowned" : "--from " + name)
+                        + " --to OWNER, with the owner whose target is meant to get them";
             }
         }
         return others.size() < TRACKED_OWNERS_MAX

@@ -60,7 +60,8 @@ final class ConsumerWarnings {
         if (isFirst(destination + consequence)) {
             LOG.warn(
                     "the consumer of {} ends with its transaction, so {}. To keep the consumer, give its listener"
-                            + " container the factory of forListeners() and the cache level CACHE_CONSUMER",
+                            + " container the factory of forListeners() and the cache level CACHE_CONSUMER. With Camel"
+                            + " on Spring Boot that takes the property camel.component.jms.cache-level-name",
                     destination,
                     consequence);
         }

@@ -380,7 +380,7 @@ abstract class OutboxConformance {
         deliver();
 
         await().atMost(SOON).until(() -> !delivery.health().isHealthy());
-        assertThat(delivery.health().fault()).contains("1 message of the owner shop", "move --from shop --to orders");
+        assertThat(delivery.health().fault()).contains("1 message of the owner shop", "move --from shop --to OWNER");
         assertThat(delivery.health().waiting()).isZero();
         assertThat(texts()).containsExactly("a1");
     }
