@@ -117,7 +117,7 @@ class SharedOutboxIT {
         OutboxDelivery delivery =
                 deliver("shop", "shop", OutboxSettings.defaults().adopt(false));
 
-        await().atMost(SOON).until(() -> delivery.health().fault().contains("move --unowned --to shop"));
+        await().atMost(SOON).until(() -> delivery.health().fault().contains("move --unowned --to OWNER"));
         assertThat(received).containsExactly("shop: new");
     }
 
