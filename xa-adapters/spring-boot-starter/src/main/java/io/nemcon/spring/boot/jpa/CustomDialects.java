@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.jpa;
 import jakarta.persistence.EntityManager;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.orm.jpa.JpaDialect;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.util.ClassUtils;
@@ -22,7 +23,7 @@ public final class CustomDialects {
     public static Optional<String> skippedCode(@Nullable JpaDialect dialect) {
         return Optional.ofNullable(dialect)
                 .map(given -> ClassUtils.getMethod(
-                                ClassUtils.getUserClass(given),
+                                AopProxyUtils.ultimateTargetClass(given),
                                 "beginTransaction",
                                 EntityManager.class,
                                 TransactionDefinition.class)
