@@ -26,6 +26,7 @@ class EmbeddedLedgerIT {
     }
 
     @Test
+    @Tag("release")
     void aCrashInTheCommitInTheLedgerOrInTheRecoveryIsRecovered() {
         String cells = String.join(
                 "|",

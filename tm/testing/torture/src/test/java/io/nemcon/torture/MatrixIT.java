@@ -43,6 +43,7 @@ class MatrixIT {
 
     /** Runs both modes concurrently, because a cell spends most of its time waiting. */
     @Test
+    @Tag("release")
     void crashMatrixSamplePassesInTwoPhaseAndUndoModeAndLeavesNoProcesses() {
         List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
 
