@@ -1,6 +1,7 @@
 package io.nemcon.agent.outbox;
 
 import io.nemcon.agent.outbox.WaitingMessage.OrderingKey;
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.client.outbox.internal.HeaderText;
 import io.nemcon.client.outbox.internal.MessageId;
 import io.nemcon.client.outbox.internal.OutboxTable;
@@ -226,28 +227,15 @@ final class WaitingMessages {
         }
         try (TimeLimitedConnection limited = new TimeLimitedConnection(database)) {
             Connection connection = limited.get();
-            connection.setAutoCommit(false);
-            try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                for (T one : items) {
-                    binder.bind(statement, one);
-                    statement.addBatch();
+            OwnTransaction.run(connection, () -> {
+                try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                    for (T one : items) {
+                        binder.bind(statement, one);
+                        statement.addBatch();
+                    }
+                    statement.executeBatch();
                 }
-                statement.executeBatch();
-                connection.commit();
-            } catch (SQLException e) {
-                rollBackAfterFailure(connection, e);
-                throw e;
-            }
-            connection.setAutoCommit(true);
-        }
-    }
-
-    private static void rollBackAfterFailure(Connection connection, SQLException failure) {
-        try {
-            connection.rollback();
-            connection.setAutoCommit(true);
-        } catch (SQLException broken) {
-            failure.addSuppressed(broken);
+            });
         }
     }
 

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.core.text.Durations;
+import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.pool.WrappingDriver;
@@ -16,7 +17,9 @@ import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.SideConnections;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import io.nemcon.xa.vendor.VendorAdapter;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.Set;
@@ -49,6 +52,9 @@ final class DatabaseAccess implements AutoCloseable {
     private String reasonForLocalMode = "";
 
     private boolean choseTwoPhase;
+
+    /** Whether server timeouts may stay on the pool's connections between transactions. */
+    private boolean keepsTimeouts;
 
     /**
      * @param adapter null unless the URL or an XA data source has chosen it
@@ -246,8 +252,17 @@ final class DatabaseAccess implements AutoCloseable {
             config.setIdleTimeout(LENT_IDLE_MS);
             return ConnectionPool.of(pool.open(database, source.forOwnPool()));
         }
+        keepsTimeouts = ServerTimeouts.prepareOwnPool(config, adapter, settings);
         return ConnectionPool.of(pool.open(
                 database, wrapper == null ? null : wrapper.forOwnPool(pool.url(), config.getDriverClassName())));
+    }
+
+    /** Finds out which timeouts the server behind the open pool accepts. */
+    ServerTimeouts serverTimeouts(AdaptedDatabase database, ConnectionPool open) throws SQLException {
+        boolean byAdapter = !(database instanceof LocalDatabase) && !(adapter instanceof VendorAdapter);
+        try (Connection connection = open.borrow()) {
+            return ServerTimeouts.of(settings, connection, byAdapter, keepsTimeouts);
+        }
     }
 
     /** Returns null if the database has none. */

@@ -8,6 +8,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.SQLException;
 import java.util.stream.Collectors;
@@ -23,9 +24,9 @@ final class Databases {
     private Databases() {}
 
     /** Returns what this database cannot do in transactions, as sentences; empty if nothing is missing. */
-    static String limits(AdaptedDatabase database, Admission admission) {
+    static String limits(AdaptedDatabase database, Admission admission, ServerTimeouts timeouts) {
         boolean showsLockWaits = database instanceof DatabaseLockWaits.Owner owner && owner.lockWaits() != null;
-        return Stream.of(database.limits(), showsLockWaits ? "" : NO_LOCK_WAITS, admission.limits())
+        return Stream.of(database.limits(), showsLockWaits ? "" : NO_LOCK_WAITS, admission.limits(), timeouts.limits())
                 .filter(sentences -> !sentences.isEmpty())
                 .collect(Collectors.joining(" "));
     }

@@ -14,6 +14,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -49,6 +50,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final ConnectionPool pool;
     private final Admission admission;
     private final Intactness intactness;
+    private final ServerTimeouts timeouts;
     private final boolean transactionRequired;
 
     NemconDataSource(
@@ -59,6 +61,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             ConnectionPool pool,
             Admission admission,
             Intactness intactness,
+            ServerTimeouts timeouts,
             boolean transactionRequired) {
         this.name = access.settings().name();
         this.access = access;
@@ -68,6 +71,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         this.pool = pool;
         this.admission = admission;
         this.intactness = intactness;
+        this.timeouts = timeouts;
         this.transactionRequired = transactionRequired;
     }
 
@@ -98,7 +102,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     public String limits() {
-        return Databases.limits(database, admission);
+        return Databases.limits(database, admission, timeouts);
     }
 
     /**
@@ -142,6 +146,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         for (int left = pool.maximumSize(); ; left--) {
             BorrowedConnection borrowed = new BorrowedConnection(pool, borrowIntact());
             try {
+                timeouts.set(borrowed, context.millisLeft());
                 WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
                 admission.observe(branch, id, borrowed.connection());
                 return branch;
@@ -168,14 +173,23 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         }
     }
 
+    /** Nemcon's own statements are short, so the timeouts of an earlier transaction can stay for them. */
     private Connection alone() throws SQLException {
-        Connection connection = borrow();
-        try {
-            database.useAlone(connection);
-            return OwnStatements.isConnecting() ? connection : pool.handOver(connection);
-        } catch (SQLException e) {
-            pool.evict(connection);
-            throw e;
+        for (int left = pool.maximumSize(); ; left--) {
+            Connection connection = borrow();
+            try {
+                database.useAlone(connection);
+                if (OwnStatements.isConnecting()) {
+                    return connection;
+                }
+                timeouts.reset(connection);
+                return pool.handOver(connection);
+            } catch (SQLException e) {
+                pool.evict(connection);
+                if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -20,6 +20,8 @@ import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.timeouts.ServerTimeouts;
+import io.nemcon.xa.timeouts.TimeoutPolicy;
 import io.nemcon.xa.vendor.VendorAdapter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -260,6 +262,15 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
+     * Sets whether the server is told to end a transaction whose client stays silent beyond its timeout, which releases
+     * the rows of a machine that has vanished. On a pool of the application, true costs two round trips in each
+     * transaction. Default: those timeouts that need no such round trips; none for an {@link #onlyResource}.
+     */
+    public NemconDataSourceBuilder serverTimeouts(boolean set) {
+        return property(TimeoutPolicy.PROPERTY, Boolean.toString(set));
+    }
+
+    /**
      * Sets whether {@link #build} tries the database out: it prepares a branch without rows, ends the session that did
      * so, and commits the branch from another one. Takes some tens of milliseconds as a rule, 5 seconds at most.
      * Default: true.
@@ -380,9 +391,10 @@ public final class NemconDataSourceBuilder {
             Doctor.admit(settings, adapter, database, pool);
         }
         RedoShipping.requirePrivileges(settings);
-        logWhoDecides(settings, database, admission);
+        ServerTimeouts timeouts = access.serverTimeouts(database, pool);
+        logWhoDecides(settings, database, Databases.limits(database, admission, timeouts));
         NemconDataSource built = new NemconDataSource(
-                enlister, registrar, access, database, pool, admission, intactness, transactionRequired);
+                enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
         registrar.register(Databases.recoverable(database));
         access.started();
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
@@ -407,7 +419,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
-    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, Admission admission)
+    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, String allLimits)
             throws SQLException {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
@@ -419,7 +431,7 @@ public final class NemconDataSourceBuilder {
                     settings.mode().label());
             return;
         }
-        String limits = Databases.limits(database, admission);
+        String limits = allLimits;
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
         if (line.contains(ServerState.UNDETECTED_RESTORE_WARNING)) {
             limits = limits.replace(ServerState.UNDETECTED_RESTORE_WARNING, "").strip();

@@ -11,6 +11,7 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Login;
+import io.nemcon.xa.timeouts.ResettingPool;
 import io.nemcon.xa.twophase.KeepOnUnsupported;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -133,7 +134,7 @@ final class PoolSettings {
             config.setScheduledExecutor(PoolHousekeeping.SHARED);
         }
         try {
-            HikariDataSource pool = new HikariDataSource(config);
+            HikariDataSource pool = new ResettingPool(config);
             live = pool;
             return pool;
         } catch (PoolInitializationException away) {

@@ -1,5 +1,6 @@
 package io.nemcon.xa.decision;
 
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import java.sql.Connection;
@@ -134,7 +135,7 @@ public class DecisionTable {
      */
     protected Witness awaitDurability(Connection connection) throws SQLException {
         String key = newDummyRowKey();
-        inTransaction(connection, () -> {
+        OwnTransaction.run(connection, () -> {
             execute(connection, insertDummyRowSql(key));
             execute(connection, deleteDummyRowSql(key));
         });
@@ -298,7 +299,7 @@ public class DecisionTable {
 
     /** Removes rows that no lookup will need. The removal need not be on disk when this returns. */
     protected void remove(Connection connection, List<Gtrid> gtrids) throws SQLException {
-        inTransaction(connection, () -> {
+        OwnTransaction.run(connection, () -> {
             try (PreparedStatement delete = connection.prepareStatement("DELETE FROM " + name + " WHERE gtrid = ?")) {
                 for (Gtrid gtrid : gtrids) {
                     delete.setString(1, gtrid.toString());
@@ -310,29 +311,6 @@ public class DecisionTable {
     }
 
     // ---- JDBC helpers
-
-    /** SQL statements that run in one transaction. */
-    protected interface Statements {
-        void run() throws SQLException;
-    }
-
-    /** Commits the statements together, and leaves the connection in auto-commit mode. */
-    protected static void inTransaction(Connection connection, Statements statements) throws SQLException {
-        connection.setAutoCommit(false);
-        try {
-            statements.run();
-            connection.commit();
-        } catch (SQLException e) {
-            try {
-                connection.rollback();
-                connection.setAutoCommit(true);
-            } catch (SQLException broken) {
-                e.addSuppressed(broken);
-            }
-            throw e;
-        }
-        connection.setAutoCommit(true);
-    }
 
     protected static @Nullable String queryString(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();

@@ -15,9 +15,11 @@ import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import io.nemcon.xa.undo.install.UndoCommandLine;
 import io.nemcon.xa.vendor.VendorAdapter;
 import io.nemcon.xa.waits.DatabaseLockWaits;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,6 +134,10 @@ public final class Doctor {
                 DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
                 if (waits != null && timeLeft.millis() > 0) {
                     waits.check(settings.mode()).ifPresent(found::add);
+                }
+                try (Connection connection = pool.getConnection()) {
+                    ServerTimeouts.check(connection, !(adapter instanceof VendorAdapter))
+                            .ifPresent(found::add);
                 }
                 return found;
             }

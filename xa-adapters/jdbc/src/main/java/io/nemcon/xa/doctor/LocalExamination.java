@@ -7,9 +7,11 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Examines a database in local mode with plain JDBC. */
@@ -25,11 +27,13 @@ final class LocalExamination {
     private static Facts facts(AdapterSettings settings) {
         try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             DatabaseMetaData facts = connection.getMetaData();
+            List<Finding> findings = new ArrayList<>(LocalDatabase.findings(connection, settings));
+            ServerTimeouts.check(connection, false).ifPresent(findings::add);
             return new Facts(
                     facts.getDatabaseProductName() + " " + facts.getDatabaseProductVersion(),
                     facts.getDriverName() + " " + facts.getDriverVersion(),
                     true,
-                    LocalDatabase.findings(connection, settings));
+                    findings);
         } catch (SQLException e) {
             return new Facts(
                     "",

@@ -17,6 +17,7 @@ import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.ScheduleDialect;
 import io.nemcon.xa.spi.ServerLists;
+import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
@@ -33,7 +34,8 @@ public final class MariaDbAdapter
                 RedoDialect.Provider,
                 LocalDialect,
                 ScriptFormat,
-                FailoverDialect.Provider {
+                FailoverDialect.Provider,
+                TimeoutDialect.Provider {
 
     @Override
     public boolean accepts(String url) {
@@ -74,6 +76,16 @@ public final class MariaDbAdapter
 
     @Override
     public boolean endsStatementsAtEachSemicolon() {
+        return true;
+    }
+
+    @Override
+    public TimeoutDialect timeoutDialect(Connection connection, boolean byAdapter) throws SQLException {
+        return InnoDbTimeouts.of(connection);
+    }
+
+    @Override
+    public boolean needsKeepalive() {
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
@@ -142,21 +143,20 @@ public class MariaDbDecisionTable extends DecisionTable {
      */
     @Override
     protected void remove(Connection connection, List<Gtrid> gtrids) throws SQLException {
-        connection.setAutoCommit(false);
-        try (Statement delete = connection.createStatement()) {
-            for (int from = 0; from < gtrids.size(); from += KEYS_MAX) {
-                delete.addBatch(gtrids.subList(from, Math.min(from + KEYS_MAX, gtrids.size())).stream()
-                        .map(gtrid -> "'" + gtrid + "'")
-                        .collect(Collectors.joining(
-                                ", ",
-                                "DELETE decided FROM " + name() + " AS decided FORCE INDEX (PRIMARY) WHERE gtrid IN (",
-                                ")")));
+        OwnTransaction.run(connection, () -> {
+            try (Statement delete = connection.createStatement()) {
+                for (int from = 0; from < gtrids.size(); from += KEYS_MAX) {
+                    delete.addBatch(gtrids.subList(from, Math.min(from + KEYS_MAX, gtrids.size())).stream()
+                            .map(gtrid -> "'" + gtrid + "'")
+                            .collect(Collectors.joining(
+                                    ", ",
+                                    "DELETE decided FROM " + name()
+                                            + " AS decided FORCE INDEX (PRIMARY) WHERE gtrid IN (",
+                                    ")")));
+                }
+                delete.executeBatch();
             }
-            delete.executeBatch();
-            connection.commit();
-        } finally {
-            connection.setAutoCommit(true);
-        }
+        });
     }
 
     /** Leaves a row from before the start of the server alone: its connection id may be a stranger's by now. */

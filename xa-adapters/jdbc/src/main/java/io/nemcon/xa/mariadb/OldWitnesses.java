@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.WitnessedBranch;
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -101,15 +102,14 @@ final class OldWitnesses {
             return;
         }
         Connection connection = inspection.connection();
-        connection.setAutoCommit(false);
-        try (PreparedStatement raise = connection.prepareStatement(table.raisePurgeWatermark(group, resource.hash()));
-                Statement remove = connection.createStatement()) {
-            raise.setLong(1, highestTold);
-            raise.executeUpdate();
-            remove.executeUpdate(table.remove(branches));
-            connection.commit();
-        } finally {
-            connection.setAutoCommit(true);
-        }
+        OwnTransaction.run(connection, () -> {
+            try (PreparedStatement raise =
+                            connection.prepareStatement(table.raisePurgeWatermark(group, resource.hash()));
+                    Statement remove = connection.createStatement()) {
+                raise.setLong(1, highestTold);
+                raise.executeUpdate();
+                remove.executeUpdate(table.remove(branches));
+            }
+        });
     }
 }

@@ -22,6 +22,7 @@ import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.ScheduleDialect;
 import io.nemcon.xa.spi.ServerLists;
+import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
@@ -40,7 +41,8 @@ public final class MySqlAdapter
                 RedoDialect.Provider,
                 LocalDialect,
                 ScriptFormat,
-                FailoverDialect.Provider {
+                FailoverDialect.Provider,
+                TimeoutDialect.Provider {
 
     /** The property that makes undo mode use Connector/J although MariaDB's driver is on the class path. */
     public static final String USE_CONNECTOR_J = "nemcon.useConnectorJ";
@@ -160,6 +162,16 @@ public final class MySqlAdapter
 
     @Override
     public boolean endsStatementsAtEachSemicolon() {
+        return true;
+    }
+
+    @Override
+    public TimeoutDialect timeoutDialect(Connection connection, boolean byAdapter) throws SQLException {
+        return shared.timeoutDialect(connection, byAdapter);
+    }
+
+    @Override
+    public boolean needsKeepalive() {
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.ScheduleDialect;
+import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
@@ -19,7 +20,12 @@ import java.sql.SQLException;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
 public final class PostgresAdapter
-        implements DatabaseAdapter, ScheduleDialect.Provider, RedoDialect.Provider, LocalDialect, ScriptFormat {
+        implements DatabaseAdapter,
+                ScheduleDialect.Provider,
+                RedoDialect.Provider,
+                LocalDialect,
+                ScriptFormat,
+                TimeoutDialect.Provider {
 
     @Override
     public boolean accepts(String url) {
@@ -72,6 +78,16 @@ public final class PostgresAdapter
     @Override
     public String addHeaderAndFooter(String statements) {
         return "\\set ON_ERROR_STOP on\nBEGIN;\n" + statements + "\nCOMMIT;\n";
+    }
+
+    @Override
+    public TimeoutDialect timeoutDialect(Connection connection, boolean byAdapter) throws SQLException {
+        return PostgresTimeouts.of(connection, byAdapter);
+    }
+
+    @Override
+    public boolean needsKeepalive() {
+        return false;
     }
 
     @Override

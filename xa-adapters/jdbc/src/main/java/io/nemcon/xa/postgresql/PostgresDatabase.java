@@ -20,6 +20,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.timeouts.TimeoutPolicy;
 import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
@@ -61,6 +62,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
      * Behind a pooler, the pool's isolation level, which is set for each transaction; null for the server's default.
      */
     private volatile @Nullable String isolation;
+
+    /** Null unless timeouts are set for each transaction, as they are behind a pooler. */
+    private volatile @Nullable PooledTimeouts pooledTimeouts;
 
     private final NewestCommit newestCommit = new NewestCommit();
 
@@ -196,13 +200,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
      *
      * @param localSettings what to set for the transaction behind a pooler: see {@link Pooler.Start}
      */
-    PostgresSession session(Connection connection, String localSettings) throws SQLException {
+    PostgresSession session(Connection connection, BranchContext context, String localSettings) throws SQLException {
         if (!isBehindPooler()) {
             return new PostgresSession(connection, settings.answerTimeout(), null, voteQueries);
         }
         connection.unwrap(PGConnection.class).setPrepareThreshold(0); // the URL may say otherwise
         String level = isolation;
-        String all = level == null ? localSettings : ";SET TRANSACTION ISOLATION LEVEL " + level + localSettings;
+        PooledTimeouts timeouts = pooledTimeouts;
+        String all = (level == null ? "" : ";SET TRANSACTION ISOLATION LEVEL " + level)
+                + localSettings
+                + (timeouts == null ? "" : timeouts.forTransaction(context.millisLeft()));
         return new PostgresSession(
                 connection, settings.answerTimeout(), new Pooler.Start(timelines.runOf(connection), all), voteQueries);
     }
@@ -223,7 +230,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
         try {
-            PostgresSession session = session(connection.connection(), "");
+            PostgresSession session = session(connection.connection(), context, "");
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
             WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
@@ -281,6 +288,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     public String lifeOf(Connection connection) throws SQLException {
         decisions.invalidateCachedCheck(); // a new connection, so the server may have been restarted
         String incarnation = timelines.incarnationOf(connection);
+        if (isBehindPooler() && TimeoutPolicy.of(settings) != TimeoutPolicy.NONE) {
+            pooledTimeouts = PooledTimeouts.read(connection);
+        }
         if (settings.maySkipPrepare()) {
             connection.setAutoCommit(true);
             decisions.detectStandbys(connection);

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
@@ -45,17 +46,6 @@ public final class PostgresDecisionTable extends DecisionTable {
     /** Query for the table's id, which has no row if there is no table. It needs no right, and never fails. */
     static final String OID = "select c.oid from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid ="
             + " c.relnamespace where n.nspname = '" + SCHEMA + "' and c.relname = '" + NAME + "'";
-
-    /**
-     * Ends the sessions that have written to the table and have been idle in their transaction for a second. Only a
-     * decision whose COMMIT has not arrived looks like that. The query needs one connection and no process id of a
-     * client, so it ends nobody else's session behind a pooler.
-     */
-    private static final String END_HOLDERS = "select count(pg_catalog.pg_terminate_backend(a.pid))"
-            + " from pg_catalog.pg_stat_activity a where a.datname = pg_catalog.current_database()"
-            + " and a.wait_event = 'ClientRead' and a.state_change < pg_catalog.clock_timestamp() - interval '1 second'"
-            + " and a.pid in (select l.pid from pg_catalog.pg_locks l where l.granted and l.mode = 'RowExclusiveLock'"
-            + " and l.relation = '" + TABLE + "'::pg_catalog.regclass)";
 
     private final boolean byAdapter;
 
@@ -132,7 +122,7 @@ public final class PostgresDecisionTable extends DecisionTable {
         }
         String key = newDummyRowKey();
         String[] number = {""};
-        inTransaction(connection, () -> {
+        OwnTransaction.run(connection, () -> {
             try (Statement statement = connection.createStatement()) {
                 try (ResultSet row = statement.executeQuery("select " + (byAdapter ? PostgresSession.XID : "null")
                         + "::text, " + SynchronousCommit.FORCED)) {
@@ -217,6 +207,6 @@ public final class PostgresDecisionTable extends DecisionTable {
 
     @Override
     protected void terminateInsertingSession(Connection connection, Gtrid gtrid) throws SQLException {
-        queryString(connection, END_HOLDERS);
+        new DecisionBlocker(connection, TABLE, gtrid).terminate();
     }
 }

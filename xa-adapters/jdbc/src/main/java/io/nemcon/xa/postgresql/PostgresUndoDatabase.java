@@ -115,7 +115,8 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             if (!plain.isBehindPooler()) {
                 capturing.set(connection.connection(), captured);
             }
-            PostgresSession session = plain.session(connection.connection(), CaptureOption.forTransaction(captured));
+            PostgresSession session =
+                    plain.session(connection.connection(), context, CaptureOption.forTransaction(captured));
             PostgresWork work = new PostgresWork(session, settler::awaitPendingCommits);
             WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
             if (!captured) {

@@ -18,6 +18,12 @@ public final class BorrowedConnection {
     private final Connection connection;
     private boolean filtered = true;
     private boolean settled;
+    private Cleanup cleanup = connection -> {};
+
+    /** Undoes a change of the session's settings. */
+    public interface Cleanup {
+        void run(Connection connection) throws SQLException;
+    }
 
     public BorrowedConnection(HikariDataSource pool, Connection connection) {
         this(ConnectionPool.of(pool), connection);
@@ -45,12 +51,25 @@ public final class BorrowedConnection {
         return this;
     }
 
+    /** Sets what {@link #giveBack} does first. The connection is discarded if that fails. */
+    public void beforeGivingBack(Cleanup action) {
+        cleanup = action;
+    }
+
     /**
      * Returns the connection to the pool, which closes its statements. Only for one that is known to be without a
      * transaction.
      */
     public void giveBack() {
         if (settled) {
+            return;
+        }
+        try {
+            cleanup.run(connection);
+        } catch (SQLException broken) {
+            LOG.debug(
+                    "{}: the settings of a connection could not be restored, so it is discarded", pool.name(), broken);
+            discard();
             return;
         }
         settled = true;

@@ -32,7 +32,7 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
     @Override
     public Connection borrow() throws SQLException {
         try {
-            return pool.getConnection();
+            return pool instanceof Connecting.Opening<?> forNemcon ? forNemcon.open() : pool.getConnection();
         } catch (SQLTransientConnectionException e) {
             SQLException masked = JdbcPasswords.masked(e, String.valueOf(pool.getJdbcUrl()));
             throw new SQLTransientConnectionException(whyNoConnection(masked), e.getSQLState(), masked);

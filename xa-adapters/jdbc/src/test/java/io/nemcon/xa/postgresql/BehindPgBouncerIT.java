@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.fixtures.database.PgBouncer;
 import io.nemcon.fixtures.database.PgBouncer.PoolMode;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.FaultProxy.Fault;
 import io.nemcon.xa.NemconDataSource;
@@ -223,6 +224,26 @@ class BehindPgBouncerIT extends PostgresTest {
                     .hasMessageContaining("track_activities = on");
         } finally {
             TestPostgres.executeAsSuperuser(url, "alter database " + DATABASE + " reset track_activities");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Mode.class)
+    void timeoutsAreSetForEachTransactionAndAStricterOneIsKept(Mode mode) throws Exception {
+        String timeouts = "select current_setting('idle_in_transaction_session_timeout') || ' '"
+                + " || current_setting('statement_timeout') || ' ' || current_setting('tcp_user_timeout')";
+        TestPostgres.executeAsSuperuser(url, "alter role " + TestPostgres.OWNER + " set statement_timeout = '50s'");
+        try {
+            startPooler();
+            try (NemconDataSource orders = builderBehindPooler(mode).build()) {
+                transactions.begin();
+                assertThat(PlainSql.text(orders, timeouts)).isEqualTo("70s 50s 0");
+                transactions.rollback();
+
+                assertThat(PlainSql.text(orders, timeouts)).isEqualTo("0 50s 0");
+            }
+        } finally {
+            TestPostgres.executeAsSuperuser(url, "alter role " + TestPostgres.OWNER + " reset statement_timeout");
         }
     }
 }

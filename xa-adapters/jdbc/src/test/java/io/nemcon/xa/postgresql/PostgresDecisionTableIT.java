@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the deletion of decision rows whose transactions are finished. */
+/** Tests the deletion of decision rows, and the end of a session that keeps one uncommitted. */
 class PostgresDecisionTableIT extends PostgresTest {
 
     /** More executions than the driver and the server need before they cache a query plan. */
@@ -67,6 +67,34 @@ class PostgresDecisionTableIT extends PostgresTest {
         await().until(() -> tableStatistic("n_tup_del").equals(String.valueOf(BATCH_COUNT * BATCH_SIZE)));
         assertThat(tableStatistic("seq_tup_read")).isEqualTo("0");
         assertThat(queryValue("select count(*) from " + table.name())).isEqualTo(String.valueOf(BATCH_SIZE));
+    }
+
+    @Test
+    void aSilentWriterIsEndedOnlyIfItHoldsTheKeyThatIsAskedFor() throws SQLException {
+        try (Connection asking = DriverManager.getConnection(url);
+                Connection blocker = DriverManager.getConnection(url);
+                Connection other = DriverManager.getConnection(url)) {
+            other.setAutoCommit(false);
+            insertDecisionRows(other, 1);
+            awaitSilentWriters(1);
+            table.terminateInsertingSession(asking, new Gtrid(new GroupId(1), 1, new SessionId(3), 1));
+
+            blocker.setAutoCommit(false);
+            Gtrid held = insertDecisionRows(blocker, 0).get(0);
+            awaitSilentWriters(2);
+            table.terminateInsertingSession(asking, held);
+            other.commit();
+
+            table.terminateInsertingSession(asking, held);
+            await().until(() -> !blocker.isValid(1));
+        }
+        assertThat(queryValue("select count(*) from " + table.name())).isEqualTo(String.valueOf(BATCH_SIZE));
+    }
+
+    private void awaitSilentWriters(int count) {
+        await().until(() -> queryValue("select count(*) from pg_stat_activity where backend_xid is not null"
+                        + " and state_change < clock_timestamp() - interval '1 s'")
+                .equals(String.valueOf(count)));
     }
 
     /** A recovery agent later uses the same connection to record aborts, which must be forced to disk. */

@@ -40,6 +40,7 @@ public final class FakeTransactions implements Enlister {
         public final Map<ResourceName, Branch> branches = new LinkedHashMap<>();
         public volatile boolean active = true;
         public volatile boolean rollbackOnly;
+        public volatile long millisLeft = 60_000;
 
         private final boolean mayUseLastResource;
 
@@ -50,7 +51,7 @@ public final class FakeTransactions implements Enlister {
 
         @Override
         public long millisLeft() {
-            return 60_000;
+            return millisLeft;
         }
 
         @Override

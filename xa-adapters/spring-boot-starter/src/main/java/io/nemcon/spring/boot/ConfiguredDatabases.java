@@ -274,6 +274,7 @@ final class ConfiguredDatabases {
                 .verifyTimeout(wanted.getVerifyTimeout())
                 .answerTimeout(wanted.getAnswerTimeout())
                 .onePhaseWitness(wanted.isOnePhaseWitness());
+        Optional.ofNullable(wanted.getServerTimeouts()).ifPresent(builder::serverTimeouts);
         Optional.ofNullable(wanted.getWitnessSchema()).ifPresent(builder::witnessSchema);
         properties.forEach(builder::property);
         NemconDataSource database = build(resource, prefix, builder);

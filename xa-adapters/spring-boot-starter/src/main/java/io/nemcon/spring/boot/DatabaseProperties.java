@@ -89,6 +89,11 @@ public class DatabaseProperties {
      * if the answer is lost. It costs one round trip, or one row. */
     private boolean onePhaseWitness;
 
+    /** Whether the server is told to end a transaction whose client stays silent beyond its timeout. On a pool of the
+     * application, true costs two round trips in each transaction. Default: those timeouts that need no such round
+     * trips; none for an application's only resource. */
+    private @Nullable Boolean serverTimeouts;
+
     /** Schema of the table nemcon_witness, for MariaDB, MySQL and XA data sources. Default: the connection's schema. */
     private @Nullable String witnessSchema;
 
@@ -218,6 +223,14 @@ public class DatabaseProperties {
 
     public void setAnswerTimeout(Duration answerTimeout) {
         this.answerTimeout = answerTimeout;
+    }
+
+    public @Nullable Boolean getServerTimeouts() {
+        return serverTimeouts;
+    }
+
+    public void setServerTimeouts(@Nullable Boolean serverTimeouts) {
+        this.serverTimeouts = serverTimeouts;
     }
 
     public boolean isOnePhaseWitness() {

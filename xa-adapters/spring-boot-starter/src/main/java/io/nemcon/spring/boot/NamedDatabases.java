@@ -37,8 +37,15 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
     static final String PREFIX = "nemcon.datasource";
 
     /** Keys, in Spring Boot's uniform notation, that may also be about a data source of the application's own. */
-    private static final Set<String> OF_OWN_DATA_SOURCES =
-            Set.of("enlist", "mode", "routing", "verifytimeout", "answertimeout", "onephasewitness", "witnessschema");
+    private static final Set<String> OF_OWN_DATA_SOURCES = Set.of(
+            "enlist",
+            "mode",
+            "routing",
+            "verifytimeout",
+            "answertimeout",
+            "onephasewitness",
+            "witnessschema",
+            "servertimeouts");
 
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;

@@ -58,6 +58,7 @@ class OnlyDatabase {
             "verifytimeout",
             "answertimeout",
             "onephasewitness",
+            "servertimeouts",
             "witnessschema");
 
     /** The keys that only a pool of Nemcon's can honour. */

@@ -1,5 +1,6 @@
 package io.nemcon.client.outbox.internal;
 
+import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.client.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -323,23 +324,20 @@ public enum OutboxTable {
     }
 
     private @Nullable String tryToMake(Connection connection) throws SQLException {
-        connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            if (!alone().isEmpty()) {
-                statement.execute(alone());
-            }
-            for (String sql : create()) {
-                statement.execute(sql);
-            }
-            connection.commit();
+            OwnTransaction.run(connection, () -> {
+                if (!alone().isEmpty()) {
+                    statement.execute(alone());
+                }
+                for (String sql : create()) {
+                    statement.execute(sql);
+                }
+            });
             return null;
         } catch (SQLException e) {
-            connection.rollback();
             return exists(connection) // somebody else did so at the same time
                     ? null
                     : String.valueOf(e.getMessage()).replace('\n', ' ');
-        } finally {
-            connection.setAutoCommit(true);
         }
     }
 

@@ -1,0 +1,55 @@
+package io.nemcon.xa.timeouts;
+
+import io.nemcon.xa.diagnosis.Finding;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The session settings by which one kind of server ends the transaction of a silent client. Thread-safe. */
+public interface TimeoutDialect {
+
+    /** The name of the doctor's check. */
+    String CHECK = "lost clients";
+
+    /** A server that ends silent transactions by itself within this time needs no warning. */
+    int ACCEPTABLE_SECONDS = 600;
+
+    /** Implemented by the adapters of servers that have such settings. */
+    interface Provider {
+        /**
+         * @param connection in auto-commit mode, and left so, with the settings that it had
+         * @param byAdapter whether this adapter begins the branches, and not plain JDBC or an XA data source
+         */
+        TimeoutDialect timeoutDialect(Connection connection, boolean byAdapter) throws SQLException;
+
+        /** Whether {@link TimeoutDialect#closesIdleConnections} may be true of a server of this adapter. */
+        boolean needsKeepalive();
+    }
+
+    /**
+     * @param set applies the timeouts, and keeps settings that are stricter
+     * @param reset restores the former values, except those that the application has changed since
+     * @param transactional whether a rollback would undo them, so that they have to run in auto-commit mode
+     */
+    record Statements(String set, String reset, boolean transactional) {}
+
+    /**
+     * Returns null if there is nothing to set.
+     *
+     * @param limitSeconds for how long a healthy client may be silent
+     * @param evenIfReachable whether to end a silent client's session although its machine answers. Otherwise only
+     *     settings are used that leave the other users of a pool alone
+     */
+    @Nullable
+    Statements statements(Connection connection, int limitSeconds, boolean evenIfReachable) throws SQLException;
+
+    /** Whether the timeout also closes a connection that has no transaction, such as an idle one in a pool. */
+    boolean closesIdleConnections();
+
+    /** Returns the doctor's finding: what limits a lost client's transaction, and what Nemcon cannot set. */
+    Finding describe();
+
+    /** Returns a sentence with its remedy if a vanished client keeps its row locks for long despite the statements. */
+    Optional<String> gap(boolean evenIfReachable);
+}
