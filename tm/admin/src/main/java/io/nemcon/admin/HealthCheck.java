@@ -3,6 +3,7 @@ package io.nemcon.admin;
 import io.nemcon.admin.rules.DatabaseRules;
 import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.admin.rules.NodeRules;
+import io.nemcon.admin.rules.RowWaitRules;
 import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.cli.group.Advice;
 import io.nemcon.cli.group.AskFailedException;
@@ -167,6 +168,7 @@ public final class HealthCheck {
     private void checkLocks() throws AskFailedException, InterruptedException {
         List<LockInfo> locks = all("locks", after -> Listings.awaitedLocks(client, "", after, PAGE));
         locks.forEach(lock -> found.addAll(WorkRules.lock(lock, nowMs)));
+        found.addAll(RowWaitRules.of(client.rowWaits(), nowMs));
         areas.put(Area.LOCKS, locks.size() + " waited for");
     }
 

@@ -45,6 +45,7 @@ public enum Rule {
     OUTBOX_FAILING(Severity.WARNING, Area.DATABASES),
     MINOR_INCIDENT(Severity.WARNING, Area.INCIDENTS),
     SERVICE_SUSPECT(Severity.WARNING, Area.SERVICES),
+    ROW_WAIT(Severity.WARNING, Area.LOCKS),
     LOCK_WAIT(Severity.WARNING, Area.LOCKS);
 
     /** How long anything may wait before it is a problem. Decisions are carried out, and locks held, for moments. */
