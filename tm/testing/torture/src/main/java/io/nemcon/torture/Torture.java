@@ -22,6 +22,7 @@ import io.nemcon.torture.report.Logs;
 import io.nemcon.torture.report.Stories;
 import io.nemcon.torture.world.Banks;
 import io.nemcon.torture.world.FaultRunner;
+import io.nemcon.torture.world.Recovery;
 import io.nemcon.torture.world.RunSetting;
 import io.nemcon.torture.world.TortureWorld;
 import java.io.IOException;
@@ -197,7 +198,10 @@ final class Torture {
                 aftermath,
                 failures,
                 failoverMaxMs(history, faults.leaderKills()),
-                faults.resolveMs().stream().mapToLong(ms -> ms).max());
+                faults.recoveries().stream().mapToLong(Recovery::tookMs).max(),
+                faults.recoveries().stream()
+                        .mapToLong(one -> one.unhinderedMs(faults.strikes()))
+                        .max());
     }
 
     /**

@@ -46,6 +46,7 @@ final class TortureJson {
             json.writeNumberField("hiddenPrepared", result.aftermath().hidden());
             write(json, "failoverMaxMs", result.failoverMaxMs());
             write(json, "resolveMaxMs", result.resolveMaxMs());
+            write(json, "unhinderedResolveMaxMs", result.unhinderedResolveMaxMs());
             json.writeObjectFieldStart("rounds");
             for (Setup setup : Setup.values()) {
                 json.writeNumberField(setup.toString(), Collections.frequency(setups, setup));

@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
  * @param failoverMaxMs the longest time from a SIGKILL of the leader to the next acknowledged commit that was requested
  *     after it, whatever else was down then
  * @param resolveMaxMs the longest time from an app's SIGKILL until nothing of it was left, whatever else was down then
+ * @param unhinderedResolveMaxMs the same, but from the end of the last other fault that may have hindered the recovery
  */
 record TortureResult(
         long seed,
@@ -41,7 +42,8 @@ record TortureResult(
         Aftermath aftermath,
         List<String> failures,
         OptionalLong failoverMaxMs,
-        OptionalLong resolveMaxMs) {
+        OptionalLong resolveMaxMs,
+        OptionalLong unhinderedResolveMaxMs) {
 
     private static final Set<Kind> BANK = EnumSet.of(Kind.BANK_SUM);
     private static final Set<Kind> CYCLES = EnumSet.of(Kind.G0, Kind.G1C, Kind.G2, Kind.INCOMPATIBLE_READ);
@@ -80,6 +82,8 @@ record TortureResult(
                 LongStream.concat(failoverMaxMs.stream(), next.failoverMaxMs.stream())
                         .max(),
                 LongStream.concat(resolveMaxMs.stream(), next.resolveMaxMs.stream())
+                        .max(),
+                LongStream.concat(unhinderedResolveMaxMs.stream(), next.unhinderedResolveMaxMs.stream())
                         .max());
     }
 

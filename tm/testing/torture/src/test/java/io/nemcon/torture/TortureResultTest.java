@@ -32,6 +32,7 @@ class TortureResultTest {
                 aftermath,
                 failures,
                 OptionalLong.empty(),
+                OptionalLong.empty(),
                 OptionalLong.empty());
     }
 

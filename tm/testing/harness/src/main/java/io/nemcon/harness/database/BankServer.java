@@ -62,6 +62,9 @@ public interface BankServer extends AutoCloseable {
     /** Returns how many connections this app still has. */
     int connectionsOf(String app) throws SQLException;
 
+    /** Returns how many of this app's connections are in a transaction that has locked a row. */
+    int lockingTransactionsOf(String app) throws SQLException;
+
     /** Whether the server may keep a prepared branch that it lists only after a restart. */
     boolean mayHidePrepared();
 

@@ -202,6 +202,16 @@ final class InnoDbBankServer extends StartedServer {
     }
 
     @Override
+    public int lockingTransactionsOf(String app) throws SQLException {
+        return PlainSql.number(
+                bank().plain(),
+                "SELECT COUNT(*) FROM performance_schema.session_connect_attrs JOIN information_schema.INNODB_TRX"
+                        + " ON trx_mysql_thread_id = PROCESSLIST_ID WHERE trx_lock_structs > 0 AND ATTR_NAME = 'app'"
+                        + " AND ATTR_VALUE = ?",
+                app);
+    }
+
+    @Override
     public int connectionsOf(String app) throws SQLException {
         return PlainSql.number(
                 bank().plain(),

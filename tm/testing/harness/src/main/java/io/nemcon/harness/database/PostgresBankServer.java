@@ -165,6 +165,14 @@ public final class PostgresBankServer extends StartedServer {
     }
 
     @Override
+    public int lockingTransactionsOf(String app) throws SQLException {
+        return PlainSql.number(
+                bank().plain(),
+                "SELECT count(*) FROM pg_stat_activity WHERE application_name = ? AND backend_xid IS NOT NULL",
+                app);
+    }
+
+    @Override
     public int connectionsOf(String app) throws SQLException {
         return PlainSql.number(bank().plain(), "SELECT count(*) FROM pg_stat_activity WHERE application_name = ?", app);
     }

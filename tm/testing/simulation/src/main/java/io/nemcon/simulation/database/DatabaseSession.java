@@ -222,6 +222,7 @@ final class DatabaseSession implements AutoCloseable {
         machine.forgetOnDeath(onDeath);
         Machine server = database.machine();
         if (server != null
+                && !machine.hasVanished()
                 && database.weather().isOpen(machine.name(), database.name().value())) {
             server.after(arriveAfter(database.weather().delayNs()), () -> database.end(backend.id));
         }

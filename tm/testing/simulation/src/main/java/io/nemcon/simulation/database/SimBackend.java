@@ -13,6 +13,9 @@ final class SimBackend {
     /** Whether the client's socket is gone. This side may not have noticed it yet. */
     boolean abandoned;
 
+    /** For how long the server has not been able to reach the client. */
+    long silentNs;
+
     @Nullable
     Work work;
 

@@ -33,8 +33,14 @@ public final class SimDatabase {
     private static final long BLINK_NS = 30 * MILLI;
     private static final long LOCK_TIMEOUT_NS = 1_500 * MILLI;
 
-    /** How often the server looks for clients that have disappeared. */
-    private static final long KEEPALIVE_NS = 4_000 * MILLI;
+    /** How often the server looks at its clients. A close that the network has lost is sent again within that time. */
+    private static final long LOOK_NS = 4_000 * MILLI;
+
+    /**
+     * After how long the timeouts that Nemcon sets end a client that the server does not hear: in PostgreSQL at the
+     * earliest and at the latest, and in MySQL and MariaDB.
+     */
+    private static final long[] SILENCE_LIMITS_NS = {20_000 * MILLI, 40_000 * MILLI, 70_000 * MILLI};
 
     private record Waiting(SimBackend backend, int account, long delta, CompletableFuture<Long> answer) {}
 
@@ -162,7 +168,7 @@ public final class SimDatabase {
         nextXid = store.nextXid;
         locks.clear();
         store.prepared.values().forEach(work -> work.changes.keySet().forEach(account -> locks.put(account, work)));
-        started.after(KEEPALIVE_NS, () -> lookForLostClients(started));
+        started.after(LOOK_NS, () -> lookForLostClients(started));
     }
 
     /** Returns the number of the current incarnation. */
@@ -241,14 +247,24 @@ public final class SimDatabase {
         scheduler.trace(name.value(), () -> what);
     }
 
+    /** Whether a machine has vanished during a transaction, and the server has not ended that connection yet. */
+    public boolean hasWorkOfVanishedClient() {
+        return backends.values().stream()
+                .anyMatch(backend ->
+                        backend.client.hasVanished() && backend.work != null && backend.work.state != Work.State.OVER);
+    }
+
     private void lookForLostClients(Machine server) {
         for (SimBackend backend : List.copyOf(backends.values())) {
-            boolean gone = backend.abandoned || !backend.client.isAlive();
-            if (gone || !weather.isOpenBothWays(backend.client.name(), name.value())) {
+            boolean heard =
+                    !backend.client.hasVanished() && weather.isOpenBothWays(backend.client.name(), name.value());
+            backend.silentNs = heard ? 0 : backend.silentNs + LOOK_NS;
+            boolean closed = backend.abandoned || !backend.client.isAlive();
+            if (heard ? closed : backend.silentNs >= SILENCE_LIMITS_NS[(int) (backend.id % SILENCE_LIMITS_NS.length)]) {
                 end(backend.id);
             }
         }
-        server.after(KEEPALIVE_NS, () -> lookForLostClients(server));
+        server.after(LOOK_NS, () -> lookForLostClients(server));
     }
 
     // ---- connections

@@ -14,6 +14,8 @@ public final class Machine {
 
     private static final long MILLION = 1_000_000;
 
+    private static final int VANISHES_ONE_IN = 4;
+
     private final String name;
     private final Scheduler scheduler;
     private final SplittableRandom random;
@@ -24,6 +26,7 @@ public final class Machine {
     private long clockAtBirthNs;
     private long wallClockMs;
     private boolean alive = true;
+    private boolean vanished;
     private long pausedUntilNs;
     private long stepsToLive = Long.MAX_VALUE;
     private long callsToFailure = Long.MAX_VALUE;
@@ -52,6 +55,11 @@ public final class Machine {
 
     public boolean isAlive() {
         return alive;
+    }
+
+    /** Whether it has died together with its host, so that no database sees its connections close. */
+    public boolean hasVanished() {
+        return vanished;
     }
 
     public boolean isPaused() {
@@ -167,6 +175,7 @@ public final class Machine {
             return;
         }
         alive = false;
+        vanished = random.nextInt(VANISHES_ONE_IN) == 0;
         List.copyOf(threads).forEach(thread -> scheduler.after(0, thread::kill));
         List.copyOf(onDeath).forEach(Runnable::run);
     }

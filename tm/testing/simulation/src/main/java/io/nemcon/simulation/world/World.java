@@ -142,6 +142,9 @@ public final class World {
             if (!scheduler.runUntil(scheduler.nowNs() + LOOK_NS)) {
                 return;
             }
+            if (databases().stream().anyMatch(SimDatabase::hasWorkOfVanishedClient)) {
+                untilNs = scheduler.nowNs() + BOUND_NS; // The fault lasts until the server's timeout.
+            }
             unrest = unrest();
         }
         Ledger ledger = ledger();

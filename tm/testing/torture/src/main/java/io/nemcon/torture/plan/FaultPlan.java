@@ -44,6 +44,9 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
     /** Some last longer than a session. */
     private static final Rhythm PARTITIONS = new Rhythm(3_000, 14_000, 6_000, 15_000);
 
+    /** Each lasts until the databases' timeouts have passed, which the gaps leave time for. */
+    private static final Rhythm LOST_MACHINES = new Rhythm(500, 3_000, 50_000, 60_000);
+
     private static final Rhythm DATABASES = new Rhythm(300, 2_500, 5_000, 15_000);
     private static final Rhythm CLOCKS = new Rhythm(500, 6_000, 1_000, 8_000);
 
@@ -151,6 +154,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                     repeat(() -> PlannedFaultKind.POOLER_KILL, ProcessNames.POOLER);
                 case LOST_DISKS -> repeatOnNodes(PlannedFaultKind.NODE_DISK_LOST, LOST_DISKS);
                 case PARTIAL_PARTITIONS -> repeatOnNodes(PlannedFaultKind.NODE_PARTLY_ISOLATE, PARTITIONS);
+                case LOST_MACHINES -> lostMachines();
                 case SWITCHOVER -> switchovers(subject);
                 case EMBEDDED -> insert(PlannedFaultKind.APP_KILL, one(cast.apps()), earlyMs());
                 case PLAIN, THREE_DATABASES, OWN_DATA_SOURCE -> {}
@@ -176,6 +180,20 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 replaceOverlapping(new PlannedFault(atMs, kind, victim(kind), lastsMs));
                 atMs += lastsMs + between(rhythm.gapLeastMs(), rhythm.gapMostMs());
             } while (atMs + rhythm.mostMs() <= lengthMs);
+        }
+
+        /** Takes the place of all other faults of apps, which would end the lost machine's connections. */
+        private void lostMachines() {
+            faults.removeIf(other -> other.kind().lane() == Lane.APPS);
+            int turn = random.nextInt(PlannedFaultKind.LOST_MACHINE.size());
+            long atMs = Math.min(earlyMs(), SETUP.gapLeastMs());
+            do {
+                PlannedFaultKind kind =
+                        PlannedFaultKind.LOST_MACHINE.get(turn++ % PlannedFaultKind.LOST_MACHINE.size());
+                long lastsMs = Math.min(between(LOST_MACHINES.leastMs(), LOST_MACHINES.mostMs()), lengthMs - atMs);
+                faults.add(new PlannedFault(atMs, kind, victim(kind), lastsMs));
+                atMs += lastsMs + between(LOST_MACHINES.gapLeastMs(), LOST_MACHINES.gapMostMs());
+            } while (atMs + LOST_MACHINES.mostMs() <= lengthMs);
         }
 
         private void switchovers(String first) {
@@ -240,7 +258,7 @@ public record FaultPlan(long seed, List<PlannedFault> faults) {
                 case NODE_PARTLY_ISOLATE -> PlannedFault.LEADER;
                 case MAJORITY_KILL, MAJORITY_PAUSE -> majority();
                 case GROUP_KILL -> PlannedFault.several(cast.nodes());
-                case APP_KILL, APP_PAUSE -> one(cast.apps());
+                case APP_KILL, APP_PAUSE, APP_VANISH, APP_FREEZE -> one(cast.apps());
                 case APP_STALL_KILL -> PlannedFault.link(one(cast.apps()), one(cast.databases()));
                 case APP_STALL_PAUSE -> one(cast.apps());
                 case APPS_KILL -> PlannedFault.several(cast.apps());

@@ -36,6 +36,10 @@ public enum PlannedFaultKind {
      * it waits for a decision.
      */
     APP_STALL_PAUSE(Lane.APPS, FaultAction.PAUSE),
+    /** The app is killed, and none of its connections is closed. The fault is over when its rows are free. */
+    APP_VANISH(Lane.APPS, FaultAction.KILL),
+    /** The app is paused until its rows are free, and then goes on with the transactions that it has lost. */
+    APP_FREEZE(Lane.APPS, FaultAction.PAUSE),
     /** All apps that run transactions, at once. */
     APPS_KILL(Lane.APPS, FaultAction.KILL),
 
@@ -99,6 +103,7 @@ public enum PlannedFaultKind {
     static final List<PlannedFaultKind> APP =
             List.of(APP_KILL, APP_PAUSE, APP_STALL_KILL, APP_STALL_KILL, APP_STALL_PAUSE);
     static final List<PlannedFaultKind> EMBEDDED_APP = List.of(APP_KILL, APP_KILL, APP_STALL_KILL, APP_PAUSE);
+    static final List<PlannedFaultKind> LOST_MACHINE = List.of(APP_VANISH, APP_FREEZE);
     static final List<PlannedFaultKind> APPS = List.of(APPS_KILL);
     static final List<PlannedFaultKind> AGENT = List.of(AGENT_KILL, AGENT_PAUSE);
     static final List<PlannedFaultKind> DATABASE = List.of(DATABASE_RESTART, DATABASE_CRASH, DATABASE_PAUSE);
@@ -146,7 +151,10 @@ public enum PlannedFaultKind {
 
     /** Whether it is what a {@link Setup} is about, so that a round without it would test nothing new. */
     public boolean isOfSetup() {
-        return deed == FaultAction.FAIL_OVER || this == NODE_DISK_LOST || this == NODE_PARTLY_ISOLATE;
+        return deed == FaultAction.FAIL_OVER
+                || this == NODE_DISK_LOST
+                || this == NODE_PARTLY_ISOLATE
+                || LOST_MACHINE.contains(this);
     }
 
     /** Whether its victim is a link. */

@@ -24,7 +24,9 @@ public enum Setup {
     /** One node after another loses its disk, and an operator replaces it. */
     LOST_DISKS,
     /** The network is partitioned in part, so that clients reach the leader only through other nodes. */
-    PARTIAL_PARTITIONS;
+    PARTIAL_PARTITIONS,
+    /** The machines of apps vanish or freeze, and the databases have to release their rows without being told. */
+    LOST_MACHINES;
 
     public boolean hasPooler() {
         return this == PGBOUNCER_SESSION || this == PGBOUNCER_TRANSACTION;

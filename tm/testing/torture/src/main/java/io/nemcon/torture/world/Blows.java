@@ -126,6 +126,8 @@ final class Blows {
     private Blow blowOnApps(PlannedFault fault) {
         Blow blow = SeatBlow.on(apps(fault), fault.kind().deed(), "");
         return switch (fault.kind()) {
+            case APP_VANISH -> new LostMachine(world, fault.victim()).vanishing(blow);
+            case APP_FREEZE -> new LostMachine(world, fault.victim()).freezing(blow);
             case APP_STALL_KILL -> afterStall(blow, fault.to(), List.of(world.link(fault.from(), fault.to())));
             case APP_STALL_PAUSE ->
                 afterStall(

@@ -48,7 +48,7 @@ public final class FaultRunner implements AutoCloseable {
     private final List<Strike> strikes = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final List<Long> leaderKills = new CopyOnWriteArrayList<>();
-    private final List<Long> resolveMs = new CopyOnWriteArrayList<>();
+    private final List<Recovery> recoveries = new CopyOnWriteArrayList<>();
 
     /** @param folder folder for {@code faults.log} */
     public FaultRunner(TortureWorld world, Path folder) throws IOException {
@@ -96,9 +96,9 @@ public final class FaultRunner implements AutoCloseable {
         return List.copyOf(leaderKills);
     }
 
-    /** Returns, for each SIGKILL of an app, the time until nothing of that life was left in any database. */
-    public List<Long> resolveMs() {
-        return List.copyOf(resolveMs);
+    /** Returns one for each SIGKILL of an app. */
+    public List<Recovery> recoveries() {
+        return List.copyOf(recoveries);
     }
 
     private void carryOut(PlannedFault fault, long overMs) {
@@ -118,7 +118,8 @@ public final class FaultRunner implements AutoCloseable {
         Blow blow = blows.of(fault);
         String victim = blow.victim();
         tell(fault, victim);
-        List<AppSeat> dying = fault.kind().deed() == FaultAction.KILL ? blows.apps(fault) : List.of();
+        boolean killed = fault.kind().deed() == FaultAction.KILL && fault.kind() != PlannedFaultKind.APP_VANISH;
+        List<AppSeat> dying = killed ? blows.apps(fault) : List.of();
         List<Runnable> watches = dying.stream().map(this::watch).toList();
         long nowMs = System.currentTimeMillis();
         try {
@@ -164,7 +165,7 @@ public final class FaultRunner implements AutoCloseable {
             while (System.nanoTime() - sentNs < RESOLVE_TIMEOUT.toNanos()) {
                 if (isNothingLeft(incarnation, prefixes)) {
                     long tookMs = (System.nanoTime() - sentNs) / 1_000_000;
-                    resolveMs.add(tookMs);
+                    recoveries.add(new Recovery(incarnation, System.currentTimeMillis(), tookMs));
                     write("nothing left of " + incarnation + " after " + tookMs + " ms");
                     return;
                 }
