@@ -170,6 +170,7 @@ class NemconAutoConfigurationIT {
                     assertThat(context).hasNotFailed();
                     assertThat(context.getBeansOfType(DataSource.class)).containsOnlyKeys("dataSource", "stock");
                     assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("dataSource"));
+                    assertThat(context.getBean(NemconDataSource.class)).isSameAs(context.getBean("dataSource"));
                 });
     }
 

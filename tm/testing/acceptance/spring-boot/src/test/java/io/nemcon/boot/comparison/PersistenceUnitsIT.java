@@ -91,10 +91,14 @@ class PersistenceUnitsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spring.datasource", "nemcon.datasource.first"})
-    void anOwnManagerKeepsItsTransactions(String prefix) {
-        try (ConfigurableApplicationContext shop =
-                Applications.start(OwnManager.class, true, prefix + ".url=${first.url}")) {
+    @ValueSource(
+            strings = {
+                BOOTS_POOL,
+                "nemcon.datasource.first.url=${first.url}",
+                BOOTS_POOL + " nemcon.datasource.second.url=${second.url}"
+            })
+    void anOwnManagerKeepsItsTransactions(String databases) {
+        try (ConfigurableApplicationContext shop = Applications.start(OwnManager.class, true, databases.split(" "))) {
             assertThat(Comparison.play(shop, PersistenceUnitsIT::commitOneAndFailInTheNext))
                     .isEqualTo(new Result(ArithmeticException.class, List.of("1:0")));
         }
