@@ -419,8 +419,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
-    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, String allLimits)
-            throws SQLException {
+    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, String limits) throws SQLException {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
                 : Finding.ok(DecisionCheck.DECIDED_BY_CHECK_NAME, "the group, because DecidedBy.GROUP is set");
@@ -431,7 +430,6 @@ public final class NemconDataSourceBuilder {
                     settings.mode().label());
             return;
         }
-        String limits = allLimits;
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
         if (line.contains(ServerState.UNDETECTED_RESTORE_WARNING)) {
             limits = limits.replace(ServerState.UNDETECTED_RESTORE_WARNING, "").strip();

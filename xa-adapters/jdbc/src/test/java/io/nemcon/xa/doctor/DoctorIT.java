@@ -22,6 +22,7 @@ import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.timeouts.TimeoutDialect;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +79,8 @@ class DoctorIT {
                         Trial.RESOLVE,
                         Trial.WITNESS,
                         Trial.FAILED_BRANCH,
-                        Trial.READ_ONLY_BRANCH);
+                        Trial.READ_ONLY_BRANCH,
+                        TimeoutDialect.CHECK);
         assertThat(diagnosis.facts().server()).startsWith("PostgreSQL ");
         assertThat(diagnosis.facts().driver()).startsWith("PostgreSQL JDBC Driver 42.");
     }

@@ -9,6 +9,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.jta.OutcomeUnknownException;
 import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.lock.LockException;
@@ -52,12 +53,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -272,6 +275,39 @@ class DeadlocksIT {
         PgBouncer pooler = ofTest.add(postgres.startPooler(PgBouncer.PoolMode.TRANSACTION));
 
         transferInOppositeDirections(postgres.loginThrough(pooler, "deadlocks", pooler.port()), login("mariadb"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mariadb", "mysql"})
+    @Tag("release")
+    void statusGivesTheStatementThatEndsTheSilentHolderOfARow(String server) throws Exception {
+        BankLogin database = login(server);
+        shop.open(database);
+        billing.open(database);
+        shop.begin(shop.update(database));
+        billing.begin(billing.execute(
+                database,
+                server.equals("postgresql") ? "SET LOCAL lock_timeout = 0" : "SET innodb_lock_wait_timeout = 120"));
+        Future<?> waiting = billing.start(billing.update(database));
+
+        Pattern advice = Pattern.compile("run (KILL \\d+|SELECT pg_terminate_backend\\(\\d+\\)) in the database");
+        String status = await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(DeadlocksIT::status, advice.asPredicate());
+        PlainSql.execute(
+                server(server).bank().plain(),
+                advice.matcher(status).results().findFirst().orElseThrow().group(1));
+
+        waiting.get();
+        billing.commit().get();
+        assertThat(failureOf(shop.commit())).isInstanceOfAny(RolledBackException.class, OutcomeUnknownException.class);
+        assertThat(balanceIn(server)).isEqualTo(1);
+    }
+
+    private static String status() {
+        NemconShell shell = new NemconShell("--nodes", address);
+        shell.run("status");
+        return shell.said().replaceAll("\\s+", " ");
     }
 
     @Test

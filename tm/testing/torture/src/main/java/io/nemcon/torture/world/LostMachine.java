@@ -19,7 +19,7 @@ final class LostMachine {
      * The apps' transactions time out after 15 seconds. This leaves time for a wait for a row, for MySQL's shortest
      * timeout after that, and for faults of the databases.
      */
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofMinutes(2);
 
     /** MySQL refreshes its list of transactions only if nobody has read it for a while. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
