@@ -392,7 +392,7 @@ public final class TortureCommand implements Callable<Integer> {
                             + "Left unfinished: %d. Incidents: %d. Idle apps: %d. Locks left: %d. "
                             + "Prepared and hidden until a restart: %d.%n"
                             + "Longest from a leader's end to the next commit: %s; from an app's end to nothing left"
-                            + " of it: %s, or %s from the end of the last fault that may have hindered that.%n",
+                            + " of it: %s; the same from the end of the last fault that may have hindered it: %s.%n",
                     result.ok() ? "OK" : "NOT OK",
                     result.committed(),
                     result.rolledBack(),
