@@ -33,6 +33,10 @@ record BranchEvidence(Listed branch, Map<ResourceName, Finding> findings) {
             this.message = message;
         }
 
+        String message() {
+            return message;
+        }
+
         boolean provesCommit() {
             return this == DECISION_ROW || this == COMMIT_MARKER;
         }

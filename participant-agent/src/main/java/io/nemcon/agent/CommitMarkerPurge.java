@@ -124,8 +124,7 @@ final class CommitMarkerPurge {
 
     private Set<BranchId> queryUnfinishedBranches() throws GroupUnreachableException, InterruptedException {
         Set<BranchId> unfinished = new HashSet<>();
-        Query query = new Query.Unfinished(resource.name());
-        coordinator.query(query, Answer.Unfinished.class).branches().forEach(one -> unfinished.add(one.branch()));
+        coordinator.queryUnfinished(resource.name()).branches().forEach(one -> unfinished.add(one.branch()));
         return unfinished;
     }
 }

@@ -2,8 +2,10 @@ package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RestoreQuery;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;
@@ -109,12 +111,34 @@ final class CoordinatorCalls {
         try {
             return query(query, type);
         } catch (GroupUnreachableException failed) {
-            if (failed.getCause() instanceof GroupException refused
-                    && refused.knowledge() == GroupException.Knowledge.REFUSED) {
+            if (isRefusal(failed)) {
                 return null;
             }
             throw failed;
         }
+    }
+
+    /**
+     * Returns the decided but unfinished branches of a resource. The usual query is refused for a restored database, to
+     * stop agents that would not hold its branches.
+     */
+    Answer.Unfinished queryUnfinished(ResourceName resource) throws GroupUnreachableException, InterruptedException {
+        try {
+            return query(new Query.Unfinished(resource), Answer.Unfinished.class);
+        } catch (GroupUnreachableException failed) {
+            Answer.Unfinished whileHeld = isRefusal(failed)
+                    ? queryIfKnown(new RestoreQuery.UnfinishedWhileHeld(resource), Answer.Unfinished.class)
+                    : null;
+            if (whileHeld == null) {
+                throw failed;
+            }
+            return whileHeld;
+        }
+    }
+
+    private static boolean isRefusal(GroupUnreachableException failed) {
+        return failed.getCause() instanceof GroupException refused
+                && refused.knowledge() == GroupException.Knowledge.REFUSED;
     }
 
     /** Reports this process's pending last resource commits to the coordinator, and waits for the response. */

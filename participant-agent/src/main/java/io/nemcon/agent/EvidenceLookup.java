@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Searches one resource for evidence of the outcome of transactions that belong to another coordinator's ledger. Agent
- * thread only.
+ * Searches one resource for evidence of the outcome of transactions that belong to another coordinator's ledger, or are
+ * held after a restore. Agent thread only.
  */
 final class EvidenceLookup {
 

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prepared branches of other ledgers that this process's agents have found, with the evidence from each database. A
- * resource may be used only by its own agent, so the agents exchange lookup requests and results through this class.
- * Thread-safe.
+ * The prepared branches that this process's agents have found and that belong to other ledgers or are held after a
+ * restore, with the evidence from each database. A resource may be used only by its own agent, so the agents exchange
+ * lookup requests and results through this class. Thread-safe.
  */
 final class ForeignBranches {
 

@@ -44,7 +44,7 @@ public final class ParticipantAgent implements AutoCloseable {
      * Numbers this process's registrations and deregistrations as an agent, so that a late copy of one does not undo a
      * newer one.
      */
-    private final AtomicLong registrationSequence = new AtomicLong(SessionCommand.RegisterAgent.KNOWS_DECIDERS);
+    private final AtomicLong registrationSequence = new AtomicLong(SessionCommand.RegisterAgent.HOLDS_BRANCHES);
 
     /** The timer and the thread pool that the agents of all resources share. */
     private record SharedExecutors(Host.Timer timer, AgentThreads threads) {}

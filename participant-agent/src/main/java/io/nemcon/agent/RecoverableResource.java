@@ -237,6 +237,15 @@ public interface RecoverableResource extends AutoCloseable {
     boolean hasWitness();
 
     /**
+     * Returns whether only a restore, or a failover with a loss, can make the resource list this branch again once it
+     * is committed. That is not so if a crash can undo phase two, as in undo mode and in H2, or if the resource lists
+     * heuristically completed branches, as an XA driver does.
+     */
+    default boolean commitsDurably(Listed branch) {
+        return false;
+    }
+
+    /**
      * Lists at most {@code max} branches that committed long ago and whose commit markers are still stored. Each call
      * continues where the previous one ended, and wraps around after the last marker. Empty if this resource's markers
      * need no storage.

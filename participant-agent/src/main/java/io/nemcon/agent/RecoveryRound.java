@@ -51,6 +51,7 @@ final class RecoveryRound {
     private final DuplicateLogFilter logFilter;
     private final MarkerCheckLimiter markerCheckLimiter;
     private final ForeignBranchReports foreignReports;
+    private final RestoreHolds holds;
 
     /** Whether the database is known to have been restored to an earlier state. */
     private final boolean databaseRestored;
@@ -69,6 +70,9 @@ final class RecoveryRound {
 
     /** Branches whose markers this round has found in a batch; null before its first check. */
     private @Nullable Set<BranchId> branchesWithMarker;
+
+    /** Branches whose commits this round must not send; null before its first commit. */
+    private @Nullable Set<BranchId> heldBranches;
 
     /** The first list of prepared branches in this round that is not empty. */
     private List<Listed> firstNonEmptyScan = List.of();
@@ -89,6 +93,7 @@ final class RecoveryRound {
             DuplicateLogFilter logFilter,
             MarkerCheckLimiter markerCheckLimiter,
             ForeignBranchReports foreignReports,
+            RestoreHolds holds,
             boolean databaseRestored) {
         this.port = port;
         this.coordinator = new CoordinatorCalls(port);
@@ -98,6 +103,7 @@ final class RecoveryRound {
         this.logFilter = logFilter;
         this.markerCheckLimiter = markerCheckLimiter;
         this.foreignReports = foreignReports;
+        this.holds = holds;
         this.databaseRestored = databaseRestored;
     }
 
@@ -173,7 +179,7 @@ final class RecoveryRound {
         } else if (step instanceof RecoveryStep.WaitExpired expired) {
             warnOfExpiredWait(expired);
         } else if (step instanceof RecoveryStep.Commit commit) {
-            return commit(commit);
+            return isHeld(commit) ? protocol.onCommitHeld(commit) : commit(commit);
         } else if (step instanceof RecoveryStep.Rollback rollback) {
             return rollback(rollback);
         } else if (step instanceof RecoveryStep.AskWitness markerCheck) {
@@ -194,6 +200,7 @@ final class RecoveryRound {
             forget(forget.branch());
         } else if (step instanceof RecoveryStep.RoundEnded ended) {
             remainingBranchCount = ended.remainingBranches();
+            holds.keepExamining(heldBranches == null ? Set.of() : heldBranches);
             health.recordOldestPreparedAge(protocol.oldestPreparedAgeMs());
         }
         return List.of();
@@ -223,7 +230,7 @@ final class RecoveryRound {
     }
 
     private Answer.Unfinished queryUnfinishedBranches() throws GroupUnreachableException, InterruptedException {
-        Answer.Unfinished answer = coordinator.query(new Query.Unfinished(resource.name()), Answer.Unfinished.class);
+        Answer.Unfinished answer = coordinator.queryUnfinished(resource.name());
         health.recordUnfinishedBranches(answer);
         markerCheckLimiter.beginRound(answer);
         fullScanRequested = answer.scanWanted();
@@ -243,6 +250,21 @@ final class RecoveryRound {
     /** Returns the branches that are prepared in the resource. */
     static List<Listed> listPreparedIn(RecoverableResource resource) throws ResourceUnreachableException {
         return resource.prepared();
+    }
+
+    /** Asks the coordinator once for all commits of this round. */
+    private boolean isHeld(RecoveryStep.Commit step)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        if (heldBranches == null) {
+            List<Listed> commits = new ArrayList<>(List.of(step.prepared()));
+            for (RecoveryStep later : pendingSteps) {
+                if (later instanceof RecoveryStep.Commit next) {
+                    commits.add(next.prepared());
+                }
+            }
+            heldBranches = holds.heldAmong(commits);
+        }
+        return heldBranches.contains(step.prepared().branch());
     }
 
     private List<RecoveryStep> commit(RecoveryStep.Commit step) throws ResourceUnreachableException {

@@ -75,9 +75,8 @@ final class RecoveryWait {
             }
             restored |= incident.resource().equals(resource) && incident.kind() == IncidentKind.RESOURCE_SET_BACK;
         }
-        List<Answer.UnfinishedBranch> unfinished = coordinator
-                .query(new Query.Unfinished(resource), Answer.Unfinished.class)
-                .branches();
+        List<Answer.UnfinishedBranch> unfinished =
+                coordinator.queryUnfinished(resource).branches();
         return unfinished.isEmpty()
                 || (!restored
                         && unfinished.size() < AnswerCodec.ROWS_MAX

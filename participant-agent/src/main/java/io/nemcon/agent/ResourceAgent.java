@@ -100,6 +100,7 @@ final class ResourceAgent implements AutoCloseable {
     private final ObstacleHandover obstacleHandover = new ObstacleHandover();
     private final EvidenceLookup evidenceLookup;
     private final ForeignBranchReports foreignReports;
+    private final RestoreHolds holds;
     private final OtherLedgerCheck otherLedgerCheck;
 
     /** Supplies the sequence numbers of this agent's registration and deregistration requests. */
@@ -208,6 +209,7 @@ final class ResourceAgent implements AutoCloseable {
         this.scanPace = new ScanPace(host);
         this.evidenceLookup = new EvidenceLookup(host, resource, foreignBranches);
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
+        this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
         this.otherLedgerCheck = new OtherLedgerCheck(port, resource);
         this.job = threads.addJob(this::run);
     }
@@ -513,7 +515,15 @@ final class ResourceAgent implements AutoCloseable {
         }
         boolean restored = suspended || !found.suspensionReason().isEmpty();
         RecoveryRound round = new RecoveryRound(
-                port, resource, currentProtocol, health, logFilter, markerCheckLimiter, foreignReports, restored);
+                port,
+                resource,
+                currentProtocol,
+                health,
+                logFilter,
+                markerCheckLimiter,
+                foreignReports,
+                holds,
+                restored);
         // Taking over early is safe only if the branches of the configured mode have commit markers too.
         int remaining = round.run(resource.hasWitness() ? disconnectedSessions.recentlyDisconnected() : Set.of());
         scanPace.recordFullRound(round.preparedCount());
@@ -542,7 +552,9 @@ final class ResourceAgent implements AutoCloseable {
             return remaining;
         }
         countPreparedIfDue(round);
-        return remaining == 0 && purgeIfDue(round) ? 1 : remaining; // If more is to be purged, run again soon.
+        // A restored database keeps its commit markers and decision rows, as evidence about held branches.
+        boolean morePurging = remaining == 0 && !restored && purgeIfDue(round);
+        return morePurging ? 1 : remaining;
     }
 
     /**
@@ -596,7 +608,7 @@ final class ResourceAgent implements AutoCloseable {
 
     /**
      * Checks whether the database was restored to an earlier state or replaced, before any other use of a new
-     * connection. Decided branches are finished even in a restored database.
+     * connection. A restored database still gets its round, in which {@link RestoreHolds} withholds the commits.
      */
     private RestoreDetector.Finding runRestoreCheckIfNeeded()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {

@@ -12,6 +12,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RequestHeader;
+import io.nemcon.core.protocol.RestoreQuery;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
@@ -110,7 +111,8 @@ final class FakeClientProcess implements AgentPort {
     }
 
     List<Answer.UnfinishedBranch> unfinishedBranches(ResourceName resource) throws Exception {
-        return ((Answer.Unfinished) awaitResult(channel.query(new Query.Unfinished(resource)))).branches();
+        return ((Answer.Unfinished) awaitResult(channel.query(new RestoreQuery.UnfinishedWhileHeld(resource))))
+                .branches();
     }
 
     List<Answer.IncidentInfo> openIncidents() throws Exception {

@@ -36,6 +36,7 @@ final class SimulatedDatabase implements RecoverableResource {
     final AtomicReference<@Nullable Long> nextTransactionNumber = new AtomicReference<>();
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     volatile boolean hasCommitMarkers = true;
+    volatile boolean commitsDurably = true;
     volatile String identity = "";
     volatile String permanentError = "";
     volatile boolean identityUnverifiable;
@@ -93,6 +94,11 @@ final class SimulatedDatabase implements RecoverableResource {
     @Override
     public String commit(Listed branch) {
         return completeBranch("commit", branch, Testimony.COMMITTED);
+    }
+
+    @Override
+    public boolean commitsDurably(Listed branch) {
+        return commitsDurably;
     }
 
     @Override

@@ -239,6 +239,11 @@ final class LedgerReads {
             fail(answer, NOT_FORMED);
             return;
         }
+        String refusal = now.refusalOf(query);
+        if (!refusal.isEmpty()) {
+            answer.completeExceptionally(new GroupException(GroupException.Knowledge.REFUSED, refusal));
+            return;
+        }
         log.asked()
                 .run(
                         answer,

@@ -72,6 +72,16 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
     }
 
     @Override
+    public Words declareRestore(OperatorCommand.DeclareRestore command) {
+        String outcome =
+                switch (command.scope()) {
+                    case ONLY_THIS_DATABASE -> "only this database was restored: its held branches are committed";
+                    case SEVERAL_DATABASES -> "several databases were restored: operators decide the held branches";
+                };
+        return new Words("incident restored", String.valueOf(command.incident()), true, outcome);
+    }
+
+    @Override
     public Words releaseLock(OperatorCommand.ReleaseLock command) {
         return new Words("lock release", command.lock().value(), true, "taken from its holders");
     }

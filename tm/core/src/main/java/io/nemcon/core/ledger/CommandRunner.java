@@ -179,6 +179,7 @@ final class CommandRunner implements Command.Visitor<Result> {
                 && ledger.ownerOf(resolved.gtrid()) == null
                 && resolved.atIndex() <= scannedThrough
                 && ledger.timeMs - resolved.atMs() >= command.retentionMs());
+        ledger.unlistedCommits.forget(gtrid -> ledger.ownerOf(gtrid) == null);
         ledger.audit.forget(ledger.timeMs);
         callForScan(
                 ledger.sessions.newestEnd(
@@ -236,6 +237,7 @@ final class CommandRunner implements Command.Visitor<Result> {
         if (command.version() <= ledger.version) {
             return new Result.NotApplicable();
         }
+        new HeldBranches(ledger).beforeVersion(command.version());
         ledger.version = command.version();
         return new Result.Done();
     }

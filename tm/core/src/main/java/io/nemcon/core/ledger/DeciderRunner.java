@@ -302,6 +302,10 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         }
         Settlements.Question question = closeQuestion(gtrid);
         Transactions.Transaction aborted = ledger.transactions.find(gtrid);
+        boolean listed = allNamed && aborted == null && (left.isEmpty() || !ledger.transactions.isFull());
+        if (!listed && !owner.committed.contains(gtrid.sequence())) {
+            new HeldBranches(ledger).committedUnlisted(gtrid);
+        }
         owner.committed.add(gtrid.sequence());
         List<DecidedBranch> branches = aborted == null ? left : List.copyOf(aborted.branches);
         if (aborted != null && aborted.decision == Decision.COMMIT) {

@@ -37,6 +37,9 @@ final class Incidents {
     /** Ids of the open incidents about branches that could not be undone, by branch. */
     private final Map<String, Long> notUndone = new HashMap<>();
 
+    /** Ids of the open incidents about branches that are held after a restore, by branch. */
+    private final Map<String, Long> held = new HashMap<>();
+
     private final TreeMap<Long, IncidentInfo> closed = new TreeMap<>();
 
     /** Closed ones in the order of their closing: the first makes room. */
@@ -96,6 +99,32 @@ final class Incidents {
         if (incident.isNotUndone()) {
             notUndone.put(incident.branch(), incident.incident());
         }
+        if (incident.isHeld()) {
+            held.put(incident.branch(), incident.incident());
+        }
+    }
+
+    /** Returns the open incident about this branch being held after a restore; 0 if there is none. */
+    long held(BranchId branch) {
+        return held.isEmpty() ? 0 : held.getOrDefault(branch.toString(), 0L);
+    }
+
+    /** Replaces the evidence of an incident, if it is open. */
+    void replaceEvidence(long id, String evidence) {
+        IncidentInfo before = open.get(id);
+        if (before != null) {
+            openBytes -= Footprint.ofIncident(before);
+            add(new IncidentInfo(
+                    id,
+                    before.kind(),
+                    before.resource(),
+                    before.branch(),
+                    evidence,
+                    before.openedMs(),
+                    before.lastSeenMs(),
+                    before.reports(),
+                    null));
+        }
     }
 
     /** Returns the open incident about this branch not being undone; 0 if there is none. */
@@ -113,6 +142,7 @@ final class Incidents {
         openBytes -= Footprint.ofIncident(incident);
         bySubject.remove(Subject.of(incident));
         notUndone.remove(incident.branch(), id);
+        held.remove(incident.branch(), id);
         IncidentInfo settled = new IncidentInfo(
                 id,
                 incident.kind(),

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * its session is not known (any more), or another group's                      as an operator decided, else FORGOTTEN
  * its outcome is so old that it was pruned ({@link OutcomePruning})            as an operator decided, else FORGOTTEN
+ * an operator rolled it back after a restore ({@link HeldBranches})            ABORTED
  * its sequence is in the session's committed set                               COMMITTED
  * below the watermark, or in the aborted set                                   ABORTED
  * the session was alive in the backup that the group was restored from         as an operator decided, else FORGOTTEN
@@ -59,6 +60,7 @@ public final class Ledger {
     final Resources resources = new Resources();
     final Incidents incidents = new Incidents();
     final Resolutions resolutions = new Resolutions();
+    final UnlistedCommits unlistedCommits = new UnlistedCommits();
     final Audit audit = new Audit();
     final Joins joins = new Joins();
     final Announcements announcements = new Announcements();
@@ -111,6 +113,13 @@ public final class Ledger {
     /** Answers from the current state. Linearizable only once that has reached the log's read index. */
     public Answer answer(Query query) {
         return new QueryRunner(this).answer(query);
+    }
+
+    /** Returns why this query must not be answered now; empty if it may be. */
+    public String refusalOf(Query query) {
+        return query instanceof Query.Unfinished unfinished
+                ? new HeldBranches(this).refusalOfOlderAgent(unfinished.resource())
+                : "";
     }
 
     /** Returns the group; null before the first entry. */
@@ -295,10 +304,15 @@ public final class Ledger {
     public Outcome outcome(Gtrid gtrid) {
         Session session = ownerOf(gtrid);
         Outcome known = session == null ? Outcome.FORGOTTEN : session.outcome(gtrid.sequence());
-        if (known != Outcome.FORGOTTEN) {
-            return known;
-        }
         Resolutions.Resolved resolved = resolutions.find(gtrid);
+        if (known != Outcome.FORGOTTEN) {
+            boolean overruled = version >= LedgerVersions.WITH_HELD_BRANCHES
+                    && resolved != null
+                    && resolved.decision() == Decision.ABORT
+                    && session != null
+                    && session.abortedForGood.contains(gtrid.sequence());
+            return overruled ? Outcome.ABORTED : known;
+        }
         if (resolved == null) {
             return Outcome.FORGOTTEN;
         }
@@ -367,6 +381,7 @@ public final class Ledger {
         if (version > LedgerVersions.FIRST) {
             hash.add(version);
         }
+        unlistedCommits.hashInto(hash);
         ranges.hashInto(hash);
         return hash.value();
     }
@@ -508,13 +523,14 @@ public final class Ledger {
     }
 
     /**
-     * Whether the resource owes a report, or a session ended, outcomes expired or an operator decided after its last
-     * full scan.
+     * Whether the resource owes a report or was restored, or a session ended, outcomes expired or an operator decided
+     * after its last full scan.
      */
     boolean isScanWanted(Resources.@Nullable Resource resource) {
         long scannedThrough = resource == null ? 0 : resource.scannedThrough;
         return Math.max(sessions.scanWantedThrough(), resolutions.lastIndex()) > scannedThrough
-                || (resource != null && !resource.reportsOwed.isEmpty());
+                || (resource != null
+                        && (!resource.reportsOwed.isEmpty() || new HeldBranches(this).awaitsScan(resource)));
     }
 
     /** Marks a branch as finished: an agent or the owner has verified it, or a person says so. */

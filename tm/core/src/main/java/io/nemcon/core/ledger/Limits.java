@@ -21,6 +21,9 @@ public final class Limits {
     /** Age of a record in the audit log, in milliseconds: one year. */
     public static final long AUDIT_AGE_MS_MAX = 365L * 24 * 3_600_000;
 
+    /** Last resource commits that are remembered as having branches which the group was not told of. */
+    static final int UNLISTED_COMMITS_MAX = 10_000;
+
     /** Decisions of operators that are kept. */
     public static final int RESOLUTIONS_MAX = 100_000;
     /** Decided transactions with unfinished branches. At the limit commits are refused, but rollbacks are not. */

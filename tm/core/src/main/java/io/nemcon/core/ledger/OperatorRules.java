@@ -30,11 +30,13 @@ import java.util.List;
  * not known    refused: nothing waits for it               refused
  * </pre>
  *
+ * <p>A committed transaction that is held after a restore follows the rules of {@link HeldBranches}.
+ *
  * <p>A forgotten transaction is decided only if an agent has reported a branch of it, so a mistyped id is refused. An
  * incident is closed by a person, not by an agent: that its cause is gone says nothing about the data.
  *
- * <p>The last two are for transactions that a database may have committed by its own decision: the databases are being
- * asked, or nobody had a reason to ask them.
+ * <p>The table's last two rows are for transactions that a database may have committed by its own decision: the
+ * databases are being asked, or nobody had a reason to ask them.
  */
 final class OperatorRules implements OperatorCommand.Visitor<String> {
 
@@ -56,6 +58,10 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
         if (!gtrid.group().equals(ledger.group)) {
             return "tx " + gtrid + " belongs to group " + gtrid.group() + ", this is group " + ledger.group
                     + ": only its own group can decide it";
+        }
+        HeldBranches held = new HeldBranches(ledger);
+        if (held.awaitsOperator(gtrid)) {
+            return held.refusalOfResolve(resolve);
         }
         Resolutions.Resolved earlier = ledger.resolutions.find(gtrid);
         if (earlier != null) {
@@ -120,7 +126,7 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
         return "";
     }
 
-    /** Returns the branches of a forgotten transaction that agents found prepared. */
+    /** Returns the branches of a forgotten or held transaction that agents found prepared. */
     static List<DecidedBranch> reportedBranches(Ledger ledger, Gtrid gtrid) {
         List<DecidedBranch> branches = new ArrayList<>();
         for (IncidentInfo incident : ledger.incidents.openAbout(gtrid)) {
@@ -144,10 +150,18 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
                     + Limits.INCIDENTS_CLOSED_MAX + " closed ones are kept)";
         }
         Closing closing = incident.closing();
-        if (closing == null || isSame(closing)) {
+        if (closing == null) {
+            return new HeldBranches(ledger).refusalOfClose(incident);
+        }
+        if (isSame(closing)) {
             return "";
         }
         return "incident " + close.incident() + " was closed before, by " + closing.who() + ": " + closing.why();
+    }
+
+    @Override
+    public String declareRestore(OperatorCommand.DeclareRestore declare) {
+        return new HeldBranches(ledger).refusalOf(declare);
     }
 
     @Override

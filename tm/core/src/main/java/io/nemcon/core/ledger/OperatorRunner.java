@@ -6,6 +6,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
@@ -15,8 +16,11 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Removal;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.Witness;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Carries out operators' commands that {@link OperatorRules} has accepted. */
 final class OperatorRunner implements OperatorCommand.Visitor<Result> {
@@ -37,7 +41,9 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
     @Override
     public Result resolve(OperatorCommand.Resolve resolve) {
         Gtrid gtrid = resolve.gtrid();
-        if (ledger.resolutions.find(gtrid) == null) {
+        if (new HeldBranches(ledger).awaitsOperator(gtrid)) {
+            decideAgain(gtrid, resolve.decision());
+        } else if (ledger.resolutions.find(gtrid) == null) {
             decide(gtrid, resolve.decision());
         }
         return new Result.Decided(
@@ -68,6 +74,44 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
                 owner.unfinished++;
             }
         }
+        record(gtrid, decision, branches);
+    }
+
+    /**
+     * Decides a committed transaction that is held after a restore. Its held branches become unfinished again. After a
+     * rollback no commit marker is kept, because a restored database gives out their numbers again.
+     */
+    private void decideAgain(Gtrid gtrid, Decision decision) {
+        Transactions.Transaction before = ledger.transactions.find(gtrid);
+        Map<BranchId, DecidedBranch> byId = new LinkedHashMap<>();
+        for (DecidedBranch branch : before == null ? List.<DecidedBranch>of() : before.branches) {
+            Witness marker = decision == Decision.COMMIT ? branch.witness() : Witness.NONE;
+            byId.put(branch.id(gtrid), new DecidedBranch(branch.resource(), branch.number(), marker));
+        }
+        OperatorRules.reportedBranches(ledger, gtrid).forEach(branch -> byId.putIfAbsent(branch.id(gtrid), branch));
+        List<DecidedBranch> branches =
+                byId.values().stream().limit(CommandCodec.BRANCHES_MAX).toList();
+        ledger.transactions.add(new Transactions.Transaction(
+                before == null ? ledger.newId() : before.place,
+                gtrid,
+                decision,
+                Reason.OPERATOR,
+                ledger.timeMs,
+                branches.size(),
+                branches,
+                List.of()));
+        Session owner = ledger.ownerOf(gtrid);
+        if (owner != null && before == null) {
+            owner.unfinished++;
+        }
+        if (decision == Decision.ABORT) {
+            ledger.abortedForGood(gtrid);
+            ledger.searches.drop(gtrid); // its locks pass on when the branches are finished
+        }
+        record(gtrid, decision, branches);
+    }
+
+    private void record(Gtrid gtrid, Decision decision, List<DecidedBranch> branches) {
         ledger.resolutions.add(
                 new Resolutions.Resolved(gtrid, decision, command.who(), command.why(), ledger.timeMs, ledger.index));
         ledger.emit(new Effect.TransactionResolved(gtrid, decision, command.who(), command.why(), branches));
@@ -157,11 +201,18 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
                 ledger.closeIncident(close.incident(), new Closing(command.who(), command.why(), ledger.timeMs));
         if (settled != null && settled.kind() == IncidentKind.RESOURCE_SET_BACK) {
             acceptAsItIs(settled.resource());
+            new HeldBranches(ledger).closed(settled);
         }
         BranchId branch = settled == null ? null : BranchId.parse(settled.branch());
         if (branch != null) {
             ledger.finish(branch);
         }
+        return new Result.Done();
+    }
+
+    @Override
+    public Result declareRestore(OperatorCommand.DeclareRestore declare) {
+        new HeldBranches(ledger).declare(declare, new Closing(command.who(), command.why(), ledger.timeMs));
         return new Result.Done();
     }
 

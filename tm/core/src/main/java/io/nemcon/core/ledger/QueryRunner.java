@@ -15,6 +15,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.RestoreQuery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,10 +35,14 @@ final class QueryRunner {
             return new Answer.Outcomes(
                     outcomes.gtrids().stream().map(this::outcomeOf).toList());
         } else if (query instanceof Query.Unfinished unfinished) {
-            return new Answer.Unfinished(
-                    ledger.index,
-                    ledger.isScanWanted(ledger.resources.find(unfinished.resource())),
-                    unfinished(unfinished.resource()));
+            return workIn(unfinished.resource());
+        } else if (query instanceof RestoreQuery.UnfinishedWhileHeld unfinished) {
+            return workIn(unfinished.resource());
+        } else if (query instanceof RestoreQuery.MayCommit question) {
+            HeldBranches held = new HeldBranches(ledger);
+            return new Answer.Clearances(question.branches().stream()
+                    .map(branch -> held.clearance(question.resource(), branch))
+                    .toList());
         } else if (query instanceof Query.Sessions) {
             return new Answer.Sessions(ledger.sessions.alive().stream()
                     .limit(AnswerCodec.ROWS_MAX)
@@ -145,6 +150,11 @@ final class QueryRunner {
                 && owner.alive()
                 && !owner.retention.isExpired(gtrid.sequence())
                 && (transaction == null || transaction.joins.stream().allMatch(ledger::isAlive));
+    }
+
+    private Answer.Unfinished workIn(ResourceName resource) {
+        return new Answer.Unfinished(
+                ledger.index, ledger.isScanWanted(ledger.resources.find(resource)), unfinished(resource));
     }
 
     private List<Answer.UnfinishedBranch> unfinished(ResourceName resource) {

@@ -222,6 +222,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
             ledger.finish(finished.branch());
             closeAsResolved(finished.branch());
             closeAsUndone(finished.branch());
+            new HeldBranches(ledger).finished(finished.branch());
         }
         return new Result.Done();
     }
@@ -316,6 +317,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         }
         resource.scannedThrough = Math.max(resource.scannedThrough, command.throughIndex());
         resource.scannedMs = ledger.timeMs;
+        new HeldBranches(ledger).scanned(resource);
         IncidentInfo missed = ledger.incidents.notScanned(resource.name);
         if (missed != null) {
             ledger.closeIncident(
@@ -374,6 +376,10 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
     public Result openIncident(SessionCommand.OpenIncident command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
+        }
+        Result outdated = new HeldBranches(ledger).reported(command);
+        if (outdated != null) {
+            return outdated;
         }
         IncidentInfo same = ledger.incidents.seenAgain(command, ledger.timeMs);
         if (same != null) {

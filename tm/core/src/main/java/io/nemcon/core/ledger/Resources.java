@@ -58,8 +58,15 @@ final class Resources {
         /** Name of the session that made the database known. */
         String databaseBy = "";
 
+        RestoreReview review = RestoreReview.NONE;
+
         Resource(ResourceName name) {
             this.name = name;
+        }
+
+        /** Whether an operator has released its held branches, and no agent has reported a full scan since. */
+        boolean isReleaseUnderWay() {
+            return review.releasedIndex() > scannedThrough;
         }
 
         /** Whether the session has sent a newer command. */
@@ -80,6 +87,11 @@ final class Resources {
         /** Whether this agent finishes branches that another database may have decided. */
         boolean knowsDeciders(SessionId agent) {
             return words.getOrDefault(agent.index(), 0L) >= SessionCommand.RegisterAgent.KNOWS_DECIDERS;
+        }
+
+        /** Whether this agent leaves the committed branches of a restored database to an operator. */
+        boolean holdsBranches(SessionId agent) {
+            return words.getOrDefault(agent.index(), 0L) >= SessionCommand.RegisterAgent.HOLDS_BRANCHES;
         }
     }
 
@@ -174,6 +186,7 @@ final class Resources {
                 hash.add(resource.database).add(resource.databaseBy);
             }
             resource.reportsOwed.forEach(hash::add);
+            resource.review.hashInto(hash);
             if (!resource.reached.equals(NOWHERE)) {
                 hash.add(resource.reached.timeline()).add(resource.reached.position());
             }

@@ -59,6 +59,14 @@ final class Searches {
         search.silent.forEach(resource -> bySilent.add(resource, search.gtrid, search));
     }
 
+    /** Stops looking for a transaction's branches. */
+    void drop(Gtrid gtrid) {
+        Search search = open.remove(gtrid);
+        if (search != null) {
+            search.silent.forEach(resource -> bySilent.remove(resource, gtrid));
+        }
+    }
+
     /** Takes the answer of a resource. Returns whether it was the last one that was awaited. */
     boolean answered(Gtrid gtrid, ResourceName resource) {
         Search search = open.get(gtrid);

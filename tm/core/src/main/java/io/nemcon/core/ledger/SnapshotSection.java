@@ -62,6 +62,27 @@ enum SnapshotSection {
         void read(ByteReader in, Ledger ledger) {
             new UsedDatabases(ledger).readFrom(in);
         }
+    },
+
+    HELD_BRANCHES {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return !ledger.unlistedCommits.isEmpty()
+                    || ledger.resources.all().stream()
+                            .anyMatch(resource -> !resource.review.equals(RestoreReview.NONE));
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.review.writeTo(out));
+            ledger.unlistedCommits.writeTo(out);
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.review = RestoreReview.readFrom(in));
+            ledger.unlistedCommits.readFrom(in);
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

@@ -25,6 +25,7 @@ public sealed interface Answer
                 Answer.Status,
                 Answer.Group,
                 Answer.Agents,
+                Answer.Clearances,
                 LockAnswer,
                 RegistryAnswer {
 
@@ -74,6 +75,13 @@ public sealed interface Answer
         }
     }
 
+    /** Answers {@link RestoreQuery.MayCommit}: one row for each branch, in the order of the question. */
+    record Clearances(List<Clearance> clearances) implements Answer {
+        public Clearances {
+            clearances = List.copyOf(clearances);
+        }
+    }
+
     record Sessions(List<SessionInfo> sessions) implements Answer {
         public Sessions {
             sessions = List.copyOf(sessions);
@@ -115,6 +123,9 @@ public sealed interface Answer
         /** Prefix of the evidence where a branch's work could not be undone. */
         public static final String NOT_UNDONE = "not undone: ";
 
+        /** Prefix of the evidence where a branch is held in a restored database. */
+        public static final String HELD = "held after a restore: ";
+
         /** Part of the evidence where a foreign branch may be that of a ledger that was lost. */
         public static final String OTHER_LEDGER = "Nemcon group or embedded ledger that uses the same resource name";
 
@@ -130,6 +141,14 @@ public sealed interface Answer
          */
         public boolean isNotUndone() {
             return kind == IncidentKind.HEURISTIC_COMMIT && evidence.startsWith(NOT_UNDONE);
+        }
+
+        /**
+         * Whether a branch of a committed transaction stays prepared because its database was restored. It has no kind
+         * of its own, because older clients read it too: as for a forgotten branch, an operator has to decide.
+         */
+        public boolean isHeld() {
+            return kind == IncidentKind.FORGOTTEN_BRANCH && evidence.startsWith(HELD);
         }
 
         /**

@@ -38,6 +38,8 @@ import java.util.stream.Collectors;
  *     keeps the zxids of imported nodes, and the credentials that have registered service instances; only the memory
  *     budget limits the number of foreign instances, and their documents may be longer and name a credential;
  *     an operator may remove an instance ({@link OperatorCommand.RemoveInstance})
+ * 14  committed branches that are prepared in a restored database are held until an operator has said what was
+ *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -118,11 +120,17 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version the state behind the ports for other protocols has limits that suit a large site. */
     public static final int WITH_LARGE_SITES = 13;
 
+    /** Since this version the committed branches of a restored database wait for an operator. */
+    public static final int WITH_HELD_BRANCHES = 14;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_LARGE_SITES, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {
+            if (operator.body() instanceof OperatorCommand.DeclareRestore) {
+                return WITH_HELD_BRANCHES;
+            }
             if (operator.body() instanceof OperatorCommand.RemoveInstance) {
                 return WITH_LARGE_SITES;
             }

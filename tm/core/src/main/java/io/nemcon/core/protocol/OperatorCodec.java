@@ -16,6 +16,7 @@ final class OperatorCodec {
     static final int RELEASE_LOCK = 44;
     static final int NOTE = 35;
     static final int REMOVE_INSTANCE = 36;
+    static final int DECLARE_RESTORE = 37;
 
     private OperatorCodec() {}
 
@@ -23,6 +24,8 @@ final class OperatorCodec {
         return switch (tag) {
             case RESOLVE -> new OperatorCommand.Resolve(Gtrid.readFrom(in), Enums.read(in, Decision.values()));
             case CLOSE_INCIDENT -> new OperatorCommand.CloseIncident(in.readVar());
+            case DECLARE_RESTORE ->
+                new OperatorCommand.DeclareRestore(in.readVar(), Enums.read(in, RestoreScope.values()));
             case REMOVE_RESOURCE ->
                 new OperatorCommand.RemoveResource(new ResourceName(in.readString()), in.readBoolean());
             case RELEASE_LOCK -> new OperatorCommand.ReleaseLock(new LockName(in.readString()), in.readVar());
@@ -50,6 +53,12 @@ final class OperatorCodec {
         @Override
         public ByteWriter closeIncident(OperatorCommand.CloseIncident command) {
             return begin(CLOSE_INCIDENT).writeVar(command.incident());
+        }
+
+        @Override
+        public ByteWriter declareRestore(OperatorCommand.DeclareRestore command) {
+            Enums.write(begin(DECLARE_RESTORE).writeVar(command.incident()), command.scope());
+            return out;
         }
 
         @Override

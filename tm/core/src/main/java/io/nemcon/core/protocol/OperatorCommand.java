@@ -11,7 +11,8 @@ public sealed interface OperatorCommand {
 
     /**
      * Decides a transaction that nobody else can decide. Refused if it is decided already. COMMIT is refused too while
-     * the owner may still decide: only the owner knows the branches.
+     * the owner may still decide: only the owner knows the branches. A committed transaction can be decided again
+     * only while it is held after a restore of {@link RestoreScope#SEVERAL_DATABASES}.
      */
     record Resolve(Gtrid gtrid, Decision decision) implements OperatorCommand {
         @Override
@@ -25,6 +26,14 @@ public sealed interface OperatorCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.closeIncident(this);
+        }
+    }
+
+    /** Says what was restored, for an open {@link IncidentKind#RESOURCE_SET_BACK}, which stays open. */
+    record DeclareRestore(long incident, RestoreScope scope) implements OperatorCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.declareRestore(this);
         }
     }
 
@@ -118,7 +127,7 @@ public sealed interface OperatorCommand {
         }
     }
 
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
+    /** Handles every command. */
     interface Visitor<R> {
         R resolve(Resolve command);
 
@@ -131,5 +140,10 @@ public sealed interface OperatorCommand {
         R removeInstance(RemoveInstance command);
 
         R note(Note command);
+
+        /** Has a default, because this interface was released without it. */
+        default R declareRestore(DeclareRestore command) {
+            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
+        }
     }
 }

@@ -27,7 +27,8 @@ public sealed interface Query
                 Query.Agents,
                 DeciderQuery,
                 LockQuery,
-                RegistryQuery {
+                RegistryQuery,
+                RestoreQuery {
 
     /** Most rows of one page. */
     int PAGE_ROWS_MAX = 1_000;

@@ -33,7 +33,7 @@ public final class QueryCodec {
     private static final int AWAITED = 22;
     private static final int SEARCH = 17;
     private static final int GROUP = 40;
-    private static final int AGENTS = 41;
+    private static final int AGENTS = 41; // 42 and 43 are in RestoreCodec
 
     private QueryCodec() {}
 
@@ -57,6 +57,8 @@ public final class QueryCodec {
             out.writeByte(STANDING).writeString(standing.resource().value());
         } else if (query instanceof DeciderQuery deciders) {
             DeciderCodec.write(out, deciders);
+        } else if (query instanceof RestoreQuery restore) {
+            RestoreCodec.write(out, restore);
         } else if (query instanceof LockQuery locks) {
             encodeLocks(out, locks);
         } else if (query instanceof RegistryQuery registry) {
@@ -150,6 +152,7 @@ public final class QueryCodec {
                         DeciderCodec.REPORTS_OWED,
                         DeciderCodec.REPORTS_AWAITED,
                         DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
+                case RestoreCodec.UNFINISHED_WHILE_HELD, RestoreCodec.MAY_COMMIT -> RestoreCodec.read(tag, in);
                 default -> decodeOperators(tag, in);
             };
         } catch (IllegalArgumentException badValue) {

@@ -101,6 +101,9 @@ public sealed interface SessionCommand
          */
         public static final long KNOWS_DECIDERS = 1L << 32;
 
+        /** Lowest number of an agent that also asks {@link RestoreQuery.MayCommit} before it commits a branch. */
+        public static final long HOLDS_BRANCHES = 1L << 33;
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.registerAgent(this);

@@ -145,6 +145,9 @@ public final class RecoveryProtocol {
      */
     private final Set<BranchId> blockedBranches = new LinkedHashSet<>();
 
+    /** The blocked branches that are held after a restore. */
+    private final Set<BranchId> heldBranches = new HashSet<>();
+
     /** The commits and rollbacks to issue in this round. */
     private final List<RecoveryStep> commands = new ArrayList<>();
 
@@ -176,6 +179,7 @@ public final class RecoveryProtocol {
         orphanedBranches.clear();
         committedThisRound.clear();
         blockedBranches.clear();
+        heldBranches.clear();
         commands.clear();
         reports.beginRound(monotonicMs);
         awaitingLastResource.beginRound();
@@ -473,6 +477,17 @@ public final class RecoveryProtocol {
         return rescanAfterLastResponse();
     }
 
+    /**
+     * Handles a commit that was not sent, because the coordinator holds the branch after a restore. Every round asks
+     * again.
+     */
+    public List<RecoveryStep> onCommitHeld(RecoveryStep.Commit command) {
+        requirePhase(Phase.COMMANDING);
+        markBlocked(command.prepared().requireBranchId());
+        heldBranches.add(command.prepared().requireBranchId());
+        return rescanAfterLastResponse();
+    }
+
     private void recordHeuristicCompletion(HeuristicCompletion completion) {
         BranchId branch = completion.branch().requireBranchId();
         heuristicCompletions.put(branch, completion);
@@ -501,6 +516,7 @@ public final class RecoveryProtocol {
                 resolveBranchNoLongerPrepared(entry, markerChecks);
             } else if (isDueForRecovery(entry)
                     && !orphanedBranches.contains(entry.branch())
+                    && !heldBranches.contains(entry.branch())
                     && !blockedUndos.contains(entry.branch())) {
                 branchesNeedingRetry++;
             }

@@ -51,7 +51,8 @@ final class RandomMessages {
 
     private Command.FromOperator operatorCommand() {
         OperatorCommand body =
-                switch (random.nextInt(5)) {
+                switch (random.nextInt(6)) {
+                    case 5 -> new OperatorCommand.DeclareRestore(number(), any(RestoreScope.values()));
                     case 4 -> new OperatorCommand.Note("x" + text(49), text(300), random.nextBoolean(), text(500));
                     case 0 -> new OperatorCommand.Resolve(gtrid(), any(Decision.values()));
                     case 1 -> new OperatorCommand.ReleaseLock(lock(), number());
@@ -244,7 +245,10 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(27)) {
+        return switch (random.nextInt(29)) {
+            case 27 -> new RestoreQuery.UnfinishedWhileHeld(resource());
+            case 28 ->
+                new RestoreQuery.MayCommit(resource(), list(4, () -> decided().id(gtrid())));
             case 25 -> new Query.Group();
             case 26 -> new Query.Agents(session(), list(4, this::resource));
             case 24 -> new DeciderQuery.LogPosition(resource());
@@ -278,7 +282,8 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(20)) {
+        return switch (random.nextInt(21)) {
+            case 20 -> new Answer.Clearances(list(6, () -> any(Clearance.values())));
             case 18 -> new Answer.Group(gtrid().group(), random.nextInt());
             case 19 ->
                 new Answer.Agents(list(

@@ -21,6 +21,8 @@ import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.RestoreQuery;
+import io.nemcon.core.protocol.RestoreScope;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;
@@ -175,6 +177,8 @@ class WireRolesTest {
                         new DeciderQuery.ReportsOwed(orders),
                         new DeciderQuery.ReportsAwaited(orders),
                         new DeciderQuery.LogPosition(orders),
+                        new RestoreQuery.UnfinishedWhileHeld(orders),
+                        new RestoreQuery.MayCommit(orders, List.of()),
                         new LockQuery.Locks("", "", 1),
                         new LockQuery.Claims(session, List.of()),
                         new RegistryQuery.Services("", "", 1),
@@ -215,6 +219,7 @@ class WireRolesTest {
         List<OperatorCommand> commands = List.of(
                 new OperatorCommand.Resolve(node.gtrid(node.openSession("node"), 1), Decision.ABORT),
                 new OperatorCommand.CloseIncident(1),
+                new OperatorCommand.DeclareRestore(1, RestoreScope.SEVERAL_DATABASES),
                 new OperatorCommand.ReleaseLock(new LockName("a"), 1),
                 new OperatorCommand.RemoveResource(new ResourceName("gone"), false),
                 new OperatorCommand.RemoveInstance(new InstanceKey(new ServiceName("shop"), "a"), 1),

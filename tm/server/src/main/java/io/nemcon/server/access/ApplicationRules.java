@@ -13,6 +13,7 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegistryCommand;
+import io.nemcon.core.protocol.RestoreQuery;
 import io.nemcon.core.protocol.SessionCommand;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -63,6 +64,8 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
     /** Denies the queries that an agent sends about a resource, so that a data source does not start there. */
     static void check(Query query, Permissions may) {
         if (query instanceof Query.Unfinished about) {
+            may.requireResource(about.resource());
+        } else if (query instanceof RestoreQuery about) {
             may.requireResource(about.resource());
         } else if (query instanceof Query.Standing about) {
             may.requireResource(about.resource());

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.RestoreQuery;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.server.peer.PeerReport;
 import io.nemcon.server.tree.service.TreeImport;
@@ -75,6 +76,8 @@ public final class RequestRules {
             Map.entry(DeciderQuery.ReportsOwed.class, EVERYBODY),
             Map.entry(DeciderQuery.ReportsAwaited.class, EVERYBODY),
             Map.entry(DeciderQuery.LogPosition.class, EVERYBODY),
+            Map.entry(RestoreQuery.UnfinishedWhileHeld.class, EVERYBODY),
+            Map.entry(RestoreQuery.MayCommit.class, EVERYBODY),
             Map.entry(LockQuery.Locks.class, EVERYBODY),
             Map.entry(LockQuery.Claims.class, EVERYBODY),
             Map.entry(RegistryQuery.Services.class, EVERYBODY),

@@ -178,6 +178,11 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     }
 
     @Override
+    public final boolean commitsDurably(Listed branch) {
+        return true;
+    }
+
+    @Override
     public final String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
         String sign = ask(server -> {
             String connected = ledgerLocks.signOfOther(server.connection(), own);

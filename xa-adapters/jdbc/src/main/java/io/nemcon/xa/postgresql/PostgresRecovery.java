@@ -199,6 +199,11 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     }
 
     @Override
+    public boolean commitsDurably(Listed branch) {
+        return true;
+    }
+
+    @Override
     public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
         String sign = ask(open -> ledgerSigns.signOfOther(open.connection(), open.isPooled(), own));
         return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;

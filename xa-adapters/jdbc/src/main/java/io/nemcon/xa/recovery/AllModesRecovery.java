@@ -233,6 +233,11 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     }
 
     @Override
+    public boolean commitsDurably(Listed branch) {
+        return recoveryOf(branch).commitsDurably(branch);
+    }
+
+    @Override
     public @Nullable Shipping shipping() {
         return configured.shipping();
     }

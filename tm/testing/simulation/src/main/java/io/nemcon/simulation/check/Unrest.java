@@ -57,7 +57,7 @@ final class Unrest {
             }
         }
         String held = heldLock(ledger);
-        return held.isEmpty() ? incidentWithoutReason(ledger, withoutWitness) : held;
+        return held.isEmpty() ? incidentWithoutReason(databases, ledger, withoutWitness) : held;
     }
 
     /**
@@ -117,11 +117,18 @@ final class Unrest {
     }
 
     /**
-     * Describes an incident without a reason; empty if there is none. Reasons are interference, a resource without
-     * witnesses, and a branch past the horizon.
+     * Describes an incident without a reason; empty if there is none. Reasons are interference, a restore, a resource
+     * without witnesses, and a branch past the horizon.
      */
-    private String incidentWithoutReason(Ledger ledger, Set<SimDatabase> withoutWitness) {
+    private String incidentWithoutReason(List<SimDatabase> databases, Ledger ledger, Set<SimDatabase> withoutWitness) {
         for (Answer.IncidentInfo incident : incidents(ledger)) {
+            if (incident.kind() == IncidentKind.RESOURCE_SET_BACK || incident.isHeld()) {
+                if (databases.stream().anyMatch(one -> one.name().equals(incident.resource()) && one.wasRestored())) {
+                    continue;
+                }
+                return "incident " + incident.kind() + " of " + incident.resource() + ", which was not restored: "
+                        + incident.evidence();
+            }
             BranchId branch = BranchId.parse(incident.branch());
             if (branch != null && !fates.of(branch.gtrid()).disturbed && !hasReason(incident, branch, withoutWitness)) {
                 return "incident " + incident.kind() + " of " + incident.resource() + " about " + Gids.message(branch)

@@ -60,6 +60,7 @@ public final class SimDatabase {
     private BiConsumer<Trigger.Point, Machine> triggerListener = (point, client) -> {};
     private Store store;
     private boolean restoresAtDecision;
+    private boolean restored;
     private @Nullable Store backup;
     private @Nullable Machine machine;
     private long nextBackend = 1;
@@ -235,7 +236,12 @@ public final class SimDatabase {
         standby.catchUp();
         decisions.noteLostBy(older);
         replaceBy(older, "is restored from an older copy of itself");
+        restored = true;
         tap.restored(this);
+    }
+
+    public boolean wasRestored() {
+        return restored;
     }
 
     /** Crashes the server. The one that replaces it goes on with numbers that the old one has not given out. */

@@ -29,6 +29,11 @@ public final class SqlRecovery extends SimRecovery implements DecisionRecords {
     }
 
     @Override
+    public boolean commitsDurably(Listed branch) {
+        return true;
+    }
+
+    @Override
     public List<Listed> prepared() throws ResourceUnreachableException {
         return ask(open -> open.ask(() -> "list of prepared branches", database::list)).stream()
                 .map(row -> new Listed(row.branch(), row.gid(), 0))

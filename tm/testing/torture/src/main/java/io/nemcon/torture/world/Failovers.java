@@ -2,6 +2,7 @@ package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.harness.database.BankBackup;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.BankStandby;
@@ -206,10 +207,10 @@ final class Failovers implements AutoCloseable {
      * @throws IOException if no leader answers
      */
     boolean closeIncidents() throws IOException, InterruptedException {
-        List<Long> open = loss == null
+        List<IncidentInfo> open = loss == null
                 ? List.of()
                 : operator.incidentsOfLoss(server.bank().name());
-        for (long incident : open) {
+        for (IncidentInfo incident : open) {
             operator.closeIncident(incident);
         }
         return open.isEmpty();

@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RestoreScope;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
 import io.nemcon.wire.WireLimits;
@@ -111,11 +112,10 @@ final class Operator implements AutoCloseable {
     }
 
     /** Returns the first page of open incidents that say that this database has lost work. */
-    List<Long> incidentsOfLoss(String database) throws IOException, InterruptedException {
+    List<Answer.IncidentInfo> incidentsOfLoss(String database) throws IOException, InterruptedException {
         return ((Answer.Incidents) answer(group.query(Query.Incidents.open())))
                 .incidents().stream()
                         .filter(one -> one.resource().value().equals(database) && OF_LOSS.contains(one.kind()))
-                        .map(Answer.IncidentInfo::incident)
                         .toList();
     }
 
@@ -124,8 +124,16 @@ final class Operator implements AutoCloseable {
         return (Answer.LogPosition) answer(group.query(new DeciderQuery.LogPosition(new ResourceName(database))));
     }
 
-    void closeIncident(long incident) throws IOException, InterruptedException {
-        answer(group.propose(new Command.FromOperator(NAME, "torture", new OperatorCommand.CloseIncident(incident))));
+    /** Only one database loses work in a run, so the branches that are held there are to be committed. */
+    void closeIncident(Answer.IncidentInfo incident) throws IOException, InterruptedException {
+        if (incident.kind() == IncidentKind.RESOURCE_SET_BACK) {
+            propose(new OperatorCommand.DeclareRestore(incident.incident(), RestoreScope.ONLY_THIS_DATABASE));
+        }
+        propose(new OperatorCommand.CloseIncident(incident.incident()));
+    }
+
+    private void propose(OperatorCommand command) throws IOException, InterruptedException {
+        answer(group.propose(new Command.FromOperator(NAME, "torture", command)));
     }
 
     private static <T> T answer(CompletableFuture<T> asked) throws IOException, InterruptedException {
