@@ -40,7 +40,10 @@ public final class IncidentRules {
     /** Returns the headline for an incident. */
     public static String summary(IncidentInfo incident) {
         return switch (incident.kind()) {
-            case FORGOTTEN_BRANCH -> "A prepared branch whose outcome is unknown";
+            case FORGOTTEN_BRANCH ->
+                incident.isHeld()
+                        ? "A prepared branch that is held after a restore"
+                        : "A prepared branch whose outcome is unknown";
             case LOST_BRANCH -> "A commit that cannot be proved";
             case HEURISTIC_COMMIT -> "Committed by hand, against the decision";
             case HEURISTIC_ROLLBACK -> "Rolled back by hand or lost, against the decision";

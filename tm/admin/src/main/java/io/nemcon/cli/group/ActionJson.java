@@ -5,6 +5,7 @@ import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.cli.group.JsonSchemas.OneOf;
 import io.nemcon.cli.group.JsonSchemas.Optional;
 import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.RestoreScope;
 import org.jspecify.annotations.Nullable;
 
 /** The requests by which operators change something, and their results, as {@link JsonText} writes them. */
@@ -24,6 +25,13 @@ public final class ActionJson {
 
     public record ResolveRequest(
             @OneOf({"commit", "rollback"}) String decision,
+            @Inline Request request) {}
+
+    public record RestoreRequest(
+            @Doc("Whether only this database was restored, or several were.")
+            @OneOf({"only-this-database", "several-databases"})
+            String scope,
+
             @Inline Request request) {}
 
     public record RemoveRequest(
@@ -61,6 +69,8 @@ public final class ActionJson {
             Decision decision, @Inline Acceptance acceptance, TransactionJson.TransactionDetail transaction) {}
 
     public record Closed(@Inline Acceptance acceptance, TransactionJson.@Nullable Incident incident) {}
+
+    public record RestoreDeclared(@Inline Acceptance acceptance, long incident, RestoreScope scope) {}
 
     public record Released(
             @Inline Acceptance acceptance,

@@ -16,6 +16,10 @@ public final class Advice {
             return "decided ABORT, but the branch could not be rolled back: somebody changed one of its rows,"
                     + " bypassing the triggers of undo mode";
         }
+        if (incident.isHeld()) {
+            return "the transaction had committed, but a restore has brought this branch back as prepared; it is held,"
+                    + " with its locks, because the transaction's other databases may have been restored too";
+        }
         if (incident.isUnanswered()) {
             return "the transaction's outcome is unknown: this database, its last resource, may have committed it and"
                     + " lost the record; its branches in other databases stay prepared";
@@ -56,6 +60,15 @@ public final class Advice {
                     + " as it"
                     + " is; correct the row by hand. The incident closes by itself:");
             steps.add("nemcon undo settle --url ... --branch " + incident.branch());
+            return steps;
+        }
+        if (incident.isHeld()) {
+            steps.add("First say what was restored, as the RESOURCE_SET_BACK incident of " + incident.resource()
+                    + " describes. If it was several databases, commit the transaction if each of its other databases"
+                    + " has its changes or holds its branch, and otherwise roll it back, unless one has its changes. The incident"
+                    + " closes by itself:");
+            steps.add("nemcon tx resolve " + tx(incident) + " commit --reason \"...\"");
+            steps.add("nemcon tx resolve " + tx(incident) + " rollback --reason \"...\"");
             return steps;
         }
         String close = "nemcon incident close " + incident.incident() + " --reason \"...\"";
@@ -108,7 +121,11 @@ public final class Advice {
             case RESOURCE_SET_BACK -> {
                 steps.add("No transaction can commit in this database until this incident is closed. Was a backup"
                         + " restored, or did a lagging replica take over? If there is a newer copy, restore it."
-                        + " Otherwise compare with the other databases, and repeat by hand what is missing."
+                        + " If branches are held here, say whether other databases were restored too:");
+                String restored = "nemcon incident restored " + incident.incident();
+                steps.add(restored + " --only-this-database --reason \"...\"");
+                steps.add(restored + " --several-databases --reason \"...\"");
+                steps.add("Compare with the other databases, and repeat by hand what is missing."
                         + " Then, to continue with the database as it is:");
                 steps.add(close);
             }

@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Closes an incident that you have resolved. Its branch counts as finished.",
-            "If the cause is still there, an agent opens a new incident within about 10 min."
+            "If the cause is still there, an agent opens a new incident within about 10 min.",
+            "A restore incident cannot be closed while branches are held: see 'nemcon incident restored'."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

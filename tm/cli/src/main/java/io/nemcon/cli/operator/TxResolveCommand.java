@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "FORGOTTEN: commit or rollback, once an agent has reported one of its branches.",
             "PENDING in 'nemcon tx list': commit or rollback, if its last resource is permanently gone.",
             "PENDING while its application is still running: only rollback.",
-            "COMMITTED or ABORTED: refused."
+            "COMMITTED, and held after a restore of several databases: commit or rollback.",
+            "Otherwise COMMITTED or ABORTED: refused."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

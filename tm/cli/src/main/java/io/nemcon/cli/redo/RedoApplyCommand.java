@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the database has every selected transaction of the redo log; with --dry-run: would have",
-            "1:transactions were skipped or may still be missing, see the output; or a redo file is damaged, and"
-                    + " nothing was done",
+            "1:transactions were skipped or may still be missing, see the output; or a redo file is damaged or"
+                    + " the database holds branches after its restore, and nothing was done",
             "2:wrong usage",
             "3:the database does not answer; nothing was done",
             "4:the connection was lost, and some transactions may have been replayed: repeat the command"
@@ -67,6 +67,11 @@ final class RedoApplyCommand implements Callable<Integer> {
         incident.prepare();
         Redo.Choice choice = options.choice();
         RedoFiles files = options.files();
+        if (incident.holdsBranches(files.resource())) {
+            options.say("nothing was replayed, because the incident of " + files.resource()
+                    + " could not be closed afterwards. Do as the refusal above says, and repeat the command");
+            return CommandAnswer.FAILED;
+        }
         Redo database = options.connect();
         if (database == null) {
             return CommandAnswer.NO_ANSWER;

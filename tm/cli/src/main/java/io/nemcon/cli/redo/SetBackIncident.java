@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.nemcon.cli.context.SecurityOptions;
+import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.operator.IncidentCommand;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
@@ -65,6 +66,18 @@ final class SetBackIncident extends SecurityOptions {
     }
 
     /**
+     * Returns whether the resource holds branches about which an operator has yet to decide, after it has printed what
+     * to do. A replay would wait for their locks, or commit them in undo mode. False if no group is named or answers.
+     */
+    boolean holdsBranches(String resource) throws IOException {
+        String list = group == null ? null : ask("list", "--limit", "1000");
+        Long incident = list == null ? null : find(list, resource);
+        return incident != null
+                && run(new StringWriter(), "close", incident.toString(), "--reason", "replay", "--dry-run")
+                        == ExitCodes.FAILED;
+    }
+
+    /**
      * Closes the resource's incident, if there is one.
      *
      * @param whole whether nothing is missing in the database any more
@@ -110,14 +123,17 @@ final class SetBackIncident extends SecurityOptions {
      * Runs {@code nemcon incident} with these arguments. Returns its output; null if it failed, after it printed why.
      */
     private @Nullable String ask(String... command) {
+        StringWriter output = new StringWriter();
+        return run(output, command) == ExitCodes.DONE ? output.toString() : null;
+    }
+
+    private int run(StringWriter output, String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--output", "json", "--nodes", Objects.requireNonNull(group)));
         arguments.addAll(way);
-        StringWriter output = new StringWriter();
-        int code = new CommandLine(new IncidentCommand())
+        return new CommandLine(new IncidentCommand())
                 .setOut(new PrintWriter(output))
                 .execute(arguments.toArray(String[]::new));
-        return code == 0 ? output.toString() : null;
     }
 
     /** Returns the number of this resource's open incident; null if there is none. */

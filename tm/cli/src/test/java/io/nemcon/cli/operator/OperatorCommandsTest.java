@@ -3,6 +3,7 @@ package io.nemcon.cli.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.fixtures.process.FreePorts;
@@ -208,6 +209,37 @@ class OperatorCommandsTest {
         assertThat(run("incident", "close", id, "--reason", "another", "--who", "bob"))
                 .isEqualTo(1);
         assertThat(err).contains("was closed before, by ann: booked by hand");
+    }
+
+    @Test
+    void anOperatorSaysWhatWasRestoredAndDecidesAHeldBranch() throws Exception {
+        Gtrid tx = node.committed(1);
+        String restore = String.valueOf(node.report(IncidentKind.RESOURCE_SET_BACK, "", "older"));
+        long held = node.report(
+                IncidentKind.FORGOTTEN_BRANCH, tx + "-cea6b13840ee1f1d00000000", IncidentInfo.HELD + "prepared again");
+
+        assertThat(run("incident", "show", restore)).isZero();
+        assertThat(out).contains("nemcon incident restored " + restore + " --several-databases");
+        assertThat(run("incident", "show", String.valueOf(held))).isZero();
+        assertThat(out).contains("a restore has brought this branch back", "nemcon tx resolve " + tx + " rollback");
+        assertThat(run("incident", "restored", restore, "--reason", WHY)).isEqualTo(2);
+        assertThat(run("incident", "restored", restore, "--only-this-database", "--several-databases", "--reason", WHY))
+                .isEqualTo(2);
+        assertThat(run("incident", "restored", "4711", "--several-databases", "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(run("incident", "restored", restore, "--several-databases", "--reason", WHY, "--dry-run"))
+                .isZero();
+        assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(err).contains("First say what was restored");
+
+        assertThat(run("incident", "restored", restore, "--several-databases", "--reason", WHY))
+                .isZero();
+        assertThat(out).contains("recorded; decide each held branch");
+        assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", WHY))
+                .isZero();
+        assertThat(run("audit")).isZero();
+        assertThat(out).contains("incident restored", "several databases were restored");
     }
 
     @Test

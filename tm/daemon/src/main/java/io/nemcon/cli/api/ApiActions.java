@@ -1,6 +1,7 @@
 package io.nemcon.cli.api;
 
 import io.nemcon.admin.InstanceRemoval;
+import io.nemcon.admin.RestoreDeclaration;
 import io.nemcon.cli.group.ActionJson;
 import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.CloseAction;
@@ -19,6 +20,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.RestoreScope;
 import io.nemcon.server.members.MemberRequest.Verb;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
@@ -35,6 +37,9 @@ final class ApiActions {
 
     private static final Map<String, Decision> DECISIONS =
             Map.of("commit", Decision.COMMIT, "rollback", Decision.ABORT);
+
+    private static final Map<String, RestoreScope> SCOPES = Map.of(
+            "only-this-database", RestoreScope.ONLY_THIS_DATABASE, "several-databases", RestoreScope.SEVERAL_DATABASES);
 
     private static final Map<String, Verb> VERBS =
             Map.of("add", Verb.ADD, "promote", Verb.PROMOTE, "remove", Verb.REMOVE);
@@ -76,6 +81,13 @@ final class ApiActions {
             throw AskFailedException.missing(close.refusal());
         }
         return answer(ask, close.refusal(), close.json());
+    }
+
+    static HttpAnswer declareRestore(ApiAsk ask, GroupClient client)
+            throws AskFailedException, IOException, InterruptedException {
+        RestoreDeclaration declaration = RestoreDeclaration.run(
+                client, ask.operator(), ask.nameAsNumber(), oneOf(SCOPES, ask, "scope"), ask.isDryRun());
+        return answer(ask, declaration.refusal(), declaration.json());
     }
 
     static HttpAnswer release(ApiAsk ask, GroupClient client)

@@ -209,6 +209,18 @@ class ApiRouteTest {
     }
 
     @Test
+    void anOperatorSaysWhatWasRestored() throws Exception {
+        node.committed(1);
+        String restored = "/incidents/" + node.report(IncidentKind.RESOURCE_SET_BACK, "", "older") + "/restored";
+
+        caller.post(restored, "{'scope':'some'," + WHY + "}");
+        assertThat(caller.status).isEqualTo(400);
+        Object answer = caller.post(restored, "{'scope':'several-databases'," + WHY + "}");
+        assertThat(caller.status).isEqualTo(200);
+        assertThat((String) ApiJson.at(answer, "scope")).isEqualTo("SEVERAL_DATABASES");
+    }
+
+    @Test
     void incidentsAreListedShownAndClosed() throws Exception {
         long incident = node.report(IncidentKind.LOST_BRANCH, node.committed(1) + "-cea6b13840ee1f1d00000000", "gone");
         String close = "/incidents/" + incident + "/close";

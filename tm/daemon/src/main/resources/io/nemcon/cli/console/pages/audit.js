@@ -7,7 +7,7 @@ import { shortId } from "../words.js";
 const WORDS = [
     ["", "all"], ["tx resolve", "transactions decided"], ["incident close", "incidents closed"], ["lock release", "locks released"],
     ["resource remove", "databases removed"], ["member", "members changed"], ["transfer-leader", "leadership transferred"],
-    ["service remove", "instances removed"],
+    ["service remove", "instances removed"], ["incident restored", "restores declared"],
 ];
 
 export const audit = {

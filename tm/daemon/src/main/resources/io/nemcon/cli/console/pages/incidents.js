@@ -12,7 +12,7 @@ const IN_DOUBT = ["FORGOTTEN", "PENDING"];
 const DOUBTS_MAX = 20;
 
 /** Commands for which the page has buttons. */
-const BUTTONS = /^nemcon (tx resolve|incident close) /;
+const BUTTONS = /^nemcon (tx resolve|incident close|incident restored) /;
 
 export const incidents = {
     title: "Incidents",
@@ -90,7 +90,28 @@ function decisions(found, act) {
             button("Close without a decision…", () => act(close(found)), "quiet"),
         ];
     }
+    if (found.kind === "RESOURCE_SET_BACK") {
+        return [
+            button("Only this database was restored…", () => act(restored(found, "only-this-database",
+                `Agents commit the branches that are held in ${found.resource}. This cannot be undone.`))),
+            button("Several were restored…", () => act(restored(found, "several-databases",
+                `The branches that are held in ${found.resource} stay prepared until you decide each transaction.`))),
+            button("Close the incident…", () => act(close(found)), "main"),
+        ];
+    }
     return button("Close the incident…", () => act(close(found)), "main");
+}
+
+function restored(found, scope, effect) {
+    return {
+        title: `Say what was restored with ${found.resource}`,
+        verb: "Record it",
+        effect,
+        path: `incidents/${found.incident}/restored`,
+        body: { scope },
+        command: () => commands.restored(found.incident, scope),
+        done: `Recorded. Incident ${found.incident} stays open until you close it`,
+    };
 }
 
 function close(found) {

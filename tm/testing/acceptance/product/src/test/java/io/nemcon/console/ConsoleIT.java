@@ -13,7 +13,10 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Health;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.demo.Launcher;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.CommandRun;
@@ -277,8 +280,26 @@ class ConsoleIT {
             browser.pretend("status", "");
             browser.open("about:blank");
         }
-        assertThat(commands.notRun()).isEmpty();
         await().atMost(Duration.ofSeconds(60)).until(() -> count("pg_prepared_xacts") == 0);
+        runCommandsOfARestore(commands);
+        assertThat(commands.notRun()).isEmpty();
+    }
+
+    private static void runCommandsOfARestore(PrintedCommands commands) throws Exception {
+        Result opened = shop.agentPort()
+                .request(SessionCommand.OpenIncident.of(
+                        IncidentKind.RESOURCE_SET_BACK, new ResourceName("orders"), "", "it is older than before"))
+                .get(30, TimeUnit.SECONDS);
+        String incident = String.valueOf(((Result.IncidentOpened) opened).incident());
+        browser.open(console() + "#/incidents/" + incident);
+        browser.see("it is older than before");
+        for (String button : List.of("Only this database", "Several were restored")) {
+            assertThat(runCommandOf(button, commands)).as(commands::said).isZero();
+        }
+        new CommandRun(Launcher::commandLine, "--nodes", group.nodes().endpoints())
+                .expect(0, "incident", "close", incident, "--reason", "nothing is missing");
+        await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(() -> orders.getConnection()
+                .close());
     }
 
     @Test

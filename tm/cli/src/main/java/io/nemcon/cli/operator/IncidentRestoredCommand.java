@@ -1,0 +1,92 @@
+package io.nemcon.cli.operator;
+
+import io.nemcon.admin.RestoreDeclaration;
+import io.nemcon.cli.group.AskFailedException;
+import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.cli.group.GroupClient;
+import io.nemcon.cli.group.JsonText;
+import io.nemcon.core.protocol.RestoreScope;
+import java.io.IOException;
+import java.io.PrintWriter;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code nemcon incident restored}: says what was restored, and so what becomes of the held branches. */
+@Command(
+        name = "restored",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Says whether one database or several were restored.",
+            "A restore can bring back prepared branches of committed transactions. Agents hold them, because the"
+                    + " other databases may have lost their parts. The incident stays open until you close it."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:recorded; with --dry-run: would be recorded",
+            "1:refused, or there is no such incident; with --dry-run: would be refused",
+            "2:wrong usage",
+            "3:no leader answered; nothing was changed",
+            "4:the leader's answer was lost, so it may have been recorded; repeat the command"
+        })
+final class IncidentRestoredCommand extends GroupTask {
+
+    @Parameters(paramLabel = "INCIDENT", description = "Number of the RESOURCE_SET_BACK incident.")
+    private long incident;
+
+    @ArgGroup(multiplicity = "1")
+    private Scope scope = new Scope();
+
+    @Mixin
+    private Person person = new Person();
+
+    @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
+    private boolean dryRun;
+
+    static final class Scope {
+        @Option(
+                names = "--only-this-database",
+                description = "No other database has lost transactions, or is going to be restored. Agents commit the"
+                        + " held branches, which can't be undone.")
+        private boolean onlyThis;
+
+        @Option(
+                names = "--several-databases",
+                description = "Other databases were restored too. The branches stay held, and you decide each"
+                        + " transaction with 'nemcon tx resolve'.")
+        private boolean several;
+
+        RestoreScope chosen() {
+            return onlyThis && !several ? RestoreScope.ONLY_THIS_DATABASE : RestoreScope.SEVERAL_DATABASES;
+        }
+    }
+
+    @Override
+    protected int run(GroupClient client, PrintWriter out)
+            throws AskFailedException, IOException, InterruptedException {
+        RestoreDeclaration declaration =
+                RestoreDeclaration.run(client, person.operator(), incident, scope.chosen(), dryRun);
+        if (!declaration.refusal().isEmpty()) {
+            say((dryRun ? "would be refused: " : "refused: ") + declaration.refusal());
+            return ExitCodes.FAILED;
+        }
+        if (isJson()) {
+            out.println(JsonText.of(declaration.json()));
+        } else {
+            new Details(out)
+                    .line("incident", String.valueOf(incident))
+                    .line(dryRun ? "would be" : "is", "recorded; " + consequence(declaration.scope()))
+                    .line("then", "nemcon incident close " + incident + " --reason \"...\"");
+        }
+        return ExitCodes.DONE;
+    }
+
+    private static String consequence(RestoreScope scope) {
+        return switch (scope) {
+            case ONLY_THIS_DATABASE -> "agents commit the held branches";
+            case SEVERAL_DATABASES -> "decide each held branch of 'nemcon incident list' with 'nemcon tx resolve'";
+        };
+    }
+}
