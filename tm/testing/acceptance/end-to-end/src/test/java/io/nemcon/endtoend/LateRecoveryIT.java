@@ -26,6 +26,9 @@ class LateRecoveryIT extends EndToEnd {
 
     private static final int BRANCHES = 20;
 
+    /** Each of the two databases has half of the branches, and every other transaction commits. */
+    private static final int COMMITTED_IN_EACH = BRANCHES / 4;
+
     private ServerDatabases databases;
 
     @BeforeEach
@@ -64,7 +67,7 @@ class LateRecoveryIT extends EndToEnd {
     // The backup was made while branches were prepared. They are decided and finished since, and the restore brings
     // them back.
     @Test
-    void aDatabaseThatIsSetBackToBeforeTheDecisionsIsBroughtToThem() throws Exception {
+    void aDatabaseThatIsSetBackToBeforeTheDecisionsIsBroughtToThemWhenAnOperatorSaysSo() throws Exception {
         String group = startNode("group", "outcomes.retention=7d");
         InDoubtProcess app = prepare(group);
         BankServer first = databases.servers().get(0);
@@ -74,14 +77,19 @@ class LateRecoveryIT extends EndToEnd {
         teardown.add(AgentProcess.start("agent", group, databases.logins("agent"), folder));
         await().atMost(TIMEOUT).until(() -> databases.prepared() == 0);
         assertThat(Balances.areAsDecided(databases, BRANCHES)).isTrue();
+        NemconShell shell = NemconShell.json(group);
+        eventually().until(() -> shell.expect(0, "tx", "list").contains("\"transactions\":[]"));
 
         backup.restore();
-        await().atMost(TIMEOUT)
-                .ignoreExceptions() // while the server is starting
-                .until(() -> databases.prepared() == 0 && Balances.areAsDecided(databases, BRANCHES));
-        assertThat(NemconShell.json(group).expect(0, "incident", "list"))
-                .as("nothing that was decided is lost")
-                .contains("\"incidents\":[]");
+        eventually().until(() -> shell.incidents().size() == 1 + COMMITTED_IN_EACH);
+        eventually().until(() -> databases.prepared() == COMMITTED_IN_EACH);
+        String restore = shell.incidents().get(0);
+        shell.expect(1, "incident", "close", restore, "--reason", "too early");
+
+        shell.expect(0, "incident", "restored", restore, "--only-this-database", "--reason", "its disk failed");
+        eventually().until(() -> databases.prepared() == 0 && Balances.areAsDecided(databases, BRANCHES));
+        shell.expect(0, "incident", "close", restore, "--reason", "nothing that was decided is lost");
+        assertThat(shell.incidents()).isEmpty();
     }
 
     private InDoubtProcess prepare(String group) throws Exception {

@@ -4,6 +4,7 @@ import static io.nemcon.endtoend.production.Run.SET_BACK;
 import static io.nemcon.endtoend.production.Run.eventually;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.DecidedBy;
 import io.nemcon.fixtures.database.BaseBackup;
 import io.nemcon.fixtures.database.Standby;
 import io.nemcon.fixtures.process.Signals;
@@ -200,6 +201,66 @@ class FailoverAndRestoreIT extends Comparison {
             app.kill();
             run.survivor().open(orders, stock);
             run.expect(Observation.of("orders[2] stock[1, 2]", ABORTED));
+        });
+    }
+
+    @Test
+    void aBranchThatOnlyOneOfTwoRestoredDatabasesHasIsHeldUntilAnOperatorRollsItBack() throws Exception {
+        compare(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Application app = run.application().open(orders, stock);
+            BaseBackup ofOrders = BaseBackup.take(orders.server().postgres());
+            app.begin().insert(1, orders, stock).commitUntilVoted();
+            BaseBackup ofStock = BaseBackup.take(stock.server().postgres());
+            app.finishCommit();
+            run.awaitFinished();
+            app.kill();
+            ofOrders.restore();
+            ofStock.restore();
+
+            run.survivor().open(orders, stock);
+            run.expect(Observation.of("orders[] stock[]+prepared", COMMITTED)
+                    .withTold(COMMITTED)
+                    .withIncidents(Run.HELD + " stock", SET_BACK + " orders", SET_BACK + " stock"));
+
+            run.declareRestore("--several-databases");
+            run.resolve("rollback");
+            run.expect(Observation.of("orders[] stock[]", "ABORTED (OPERATOR)")
+                    .withTold(COMMITTED)
+                    .withIncidents(SET_BACK + " orders", SET_BACK + " stock"));
+        });
+    }
+
+    @Test
+    @Tag("release")
+    void aBranchWhoseOtherRestoredDatabaseHasItsPartIsHeldWithEvidenceUntilAnOperatorCommitsIt() throws Exception {
+        compare(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Application app = run.application().open(orders, stock);
+            app.begin().insert(1, orders, stock).commitUntilDecided();
+            BaseBackup ofOrders = BaseBackup.take(orders.server().postgres());
+            BaseBackup ofStock = BaseBackup.take(stock.server().postgres());
+            app.finishCommit();
+            run.awaitFinished();
+            app.kill();
+            ofOrders.restore();
+            ofStock.restore();
+
+            run.survivor().open(orders, stock);
+            boolean inGroup = run.decidedBy() == DecidedBy.GROUP;
+            eventually().until(() -> run.incidentList().split(Run.HELD, -1).length - 1 == (inGroup ? 2 : 1));
+            run.declareRestore("--several-databases");
+            eventually().until(() -> run.incidentList()
+                    .contains(inGroup ? "orders has a prepared branch" : "orders has the decision row"));
+
+            run.resolve("commit");
+            eventually().until(() -> !run.hasIncident(Run.HELD));
+            Observation whole = Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED);
+            run.expect(
+                    whole.withIncidents(SET_BACK + " orders", SET_BACK + " stock"),
+                    whole.withIncidents(SET_BACK + " stock"));
         });
     }
 

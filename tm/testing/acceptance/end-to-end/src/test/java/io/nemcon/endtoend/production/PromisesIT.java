@@ -160,11 +160,18 @@ class PromisesIT extends Comparison {
             BaseBackup backup = BaseBackup.take(stock.server().postgres());
             app.finishCommit();
             eventually().until(() -> !hasDecision(orders, app.gtrid()));
+            run.awaitFinished();
             app.kill();
             backup.restore();
             run.expect(Observation.of("orders[1] stock[]+prepared", COMMITTED).withTold(COMMITTED));
 
             run.survivor().open(orders, stock);
+            run.expect(Observation.of("orders[1] stock[]+prepared", COMMITTED)
+                    .withTold(COMMITTED)
+                    .withIncidents(Run.HELD + " stock", Run.SET_BACK + " stock"));
+
+            run.declareRestore("--only-this-database");
+            run.closeIncident(Run.SET_BACK);
             run.expect(Observation.of("orders[1] stock[1]", COMMITTED).withTold(COMMITTED));
         });
     }

@@ -43,6 +43,8 @@ final class Run implements AutoCloseable {
 
     static final String SET_BACK = "RESOURCE_SET_BACK";
 
+    static final String HELD = "FORGOTTEN_BRANCH";
+
     private static final String LOST_BRANCH = "LOST_BRANCH";
     private static final Duration LONG_TTL = Duration.ofSeconds(30);
     private static final Pattern INCIDENT =
@@ -163,7 +165,33 @@ final class Run implements AutoCloseable {
         }
     }
 
+    /** Says what was restored, with this option of the command, for each open restore incident. */
+    void declareRestore(String scope) {
+        for (MatchResult one : incidents()) {
+            if (one.group(2).equals(SET_BACK)) {
+                NemconShell.json(node).expect(0, "incident", "restored", one.group(1), scope, "--reason", "checked");
+            }
+        }
+    }
+
+    /** Decides the application's last transaction, as an operator would. */
+    void resolve(String decision) {
+        String tx = requireNonNull(application).gtrid();
+        NemconShell.json(node).expect(0, "tx", "resolve", tx, decision, "--reason", "checked");
+    }
+
     // ---- observing
+
+    /** Waits until the group has recorded the application's last transaction as committed and finished. */
+    void awaitFinished() {
+        eventually()
+                .until(() -> observe().outcome().equals(Comparison.COMMITTED)
+                        && NemconShell.json(node).expect(0, "tx", "list").contains("\"transactions\":[]"));
+    }
+
+    String incidentList() {
+        return NemconShell.json(node).expect(0, "incident", "list");
+    }
 
     boolean hasIncident(String kind) {
         return incidents().stream().anyMatch(one -> one.group(2).equals(kind));
@@ -249,9 +277,7 @@ final class Run implements AutoCloseable {
     }
 
     private List<MatchResult> incidents() {
-        return INCIDENT.matcher(NemconShell.json(node).expect(0, "incident", "list"))
-                .results()
-                .toList();
+        return INCIDENT.matcher(incidentList()).results().toList();
     }
 
     private static String find(Pattern pattern, String text) {
