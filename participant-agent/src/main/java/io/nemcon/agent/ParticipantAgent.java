@@ -149,12 +149,22 @@ public final class ParticipantAgent implements AutoCloseable {
      * @return the reason why no work may begin; empty if it may
      */
     public <X extends Exception> String refusal(ResourceName resource, Position<X> position) throws X {
+        return refusal(resource, position, () -> "");
+    }
+
+    /**
+     * Like {@link #refusal(ResourceName, Position)}, and also refuses a copy of the database on another server. A new
+     * server waits for up to five seconds, until the agents have looked whether the former one still accepts writes.
+     */
+    public <X extends Exception> String refusal(ResourceName resource, Position<X> position, ServerQuestion<X> server)
+            throws X {
         try {
             CoordinatorCalls coordinator = position.showsLostCommits()
                     ? new CoordinatorCalls(port)
                     : new CoordinatorCalls(port, IDENTITY_CHECK_TIMEOUT_MS);
             return new RestoreDetector(coordinator, port, RestoreDetector.COMMIT_REPORTS_TIMEOUT)
-                    .checkResource(resource, position)
+                    .checkResource(
+                            resource, position, new PrimaryCheck<>(port, coordinator, resource, server, () -> {}))
                     .refusalReason();
         } catch (GroupUnreachableException unreachable) {
             if (!position.showsLostCommits()) {
@@ -188,6 +198,15 @@ public final class ParticipantAgent implements AutoCloseable {
     public long suspension(ResourceName resource) {
         ResourceAgent agent = agents.get(resource);
         return agent == null ? 0 : agent.suspendingIncidentId();
+    }
+
+    /**
+     * Returns how often this resource's agent has seen another server become the primary. Makes no remote call. When the
+     * number changes, connections that were admitted before have to be checked again.
+     */
+    public long primaryChanges(ResourceName resource) {
+        ResourceAgent agent = agents.get(resource);
+        return agent == null ? 0 : agent.primaryChanges();
     }
 
     /**

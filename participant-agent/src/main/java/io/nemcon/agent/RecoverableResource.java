@@ -190,6 +190,16 @@ public interface RecoverableResource extends AutoCloseable {
         return null;
     }
 
+    /** Returns whether {@link #server} can identify a server. Sends nothing. */
+    default boolean tellsServer() {
+        return false;
+    }
+
+    /** Asks the server which one it is. See {@link ServerQuestion#ask}. */
+    default String server() throws ResourceUnreachableException {
+        return "";
+    }
+
     /** Returns the identity of this database. See {@link Position#database}. */
     default String database() throws ResourceUnreachableException {
         return "";

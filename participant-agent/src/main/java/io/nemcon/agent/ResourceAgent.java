@@ -102,6 +102,7 @@ final class ResourceAgent implements AutoCloseable {
     private final ForeignBranchReports foreignReports;
     private final RestoreHolds holds;
     private final OtherLedgerCheck otherLedgerCheck;
+    private final PrimaryWatch primaryWatch;
 
     /** Supplies the sequence numbers of this agent's registration and deregistration requests. */
     private final LongSupplier registrationSequence;
@@ -211,6 +212,7 @@ final class ResourceAgent implements AutoCloseable {
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
         this.otherLedgerCheck = new OtherLedgerCheck(port, resource);
+        this.primaryWatch = new PrimaryWatch(port, coordinator, resource);
         this.job = threads.addJob(this::run);
     }
 
@@ -326,7 +328,7 @@ final class ResourceAgent implements AutoCloseable {
     /** Runs a round if this agent is the active one. Returns the milliseconds to wait before the next call. */
     private long runRoundOrStandBy() {
         try {
-            processNotifications();
+            boolean notified = processNotifications();
             long incident = new RestoreDetector(coordinator, port).findOpenRestoreIncident(resource.name());
             if (incident != 0) {
                 suspendingIncidentId = incident;
@@ -334,7 +336,8 @@ final class ResourceAgent implements AutoCloseable {
             if (!stepDownReason.isEmpty() && mustStaySteppedDown()) {
                 return STEP_DOWN_RECHECK_INTERVAL_MS;
             }
-            if (mustRegister) {
+            boolean registers = mustRegister;
+            if (registers) {
                 int generation = sessionGeneration;
                 active = register();
                 mustRegister = false;
@@ -342,6 +345,9 @@ final class ResourceAgent implements AutoCloseable {
                     active = false; // The response was for the previous session.
                 }
                 health.recordRole(active);
+            }
+            if (registers || notified || primaryWatch.isRetryDue()) {
+                reportOnPrimary();
             }
             int remaining = active && !tryIdleScan() ? runRecoveryRound(incident != 0) : 0;
             if (!active && !maybeSubstituteForActiveAgent(incident != 0)) {
@@ -417,13 +423,26 @@ final class ResourceAgent implements AutoCloseable {
                 + " see the FOREIGN_BRANCH incident";
     }
 
-    private void processNotifications() throws GroupUnreachableException {
-        mustRegister |= roleMayHaveChanged.getAndSet(false);
-        mustRegister |= notificationPending.getAndSet(false) && !active;
+    /** This may open the connection, whose restore check must not be lost. */
+    private void reportOnPrimary() throws GroupUnreachableException, InterruptedException {
+        restoreCheckPending |= resource.tellsServer() && resource.mayBeSetBack();
+        if (primaryWatch.report()) {
+            restoreCheckPending |= restoreCheckSupported;
+            if (!active && !substitutingForActiveAgent) {
+                resource.close();
+            }
+        }
+    }
+
+    /** Returns whether the coordinator has sent a notification since the last round began. */
+    private boolean processNotifications() throws GroupUnreachableException {
+        boolean notified = notificationPending.getAndSet(false);
+        mustRegister |= roleMayHaveChanged.getAndSet(false) || notified && !active;
         Throwable cause = pollFailure.getAndSet(null);
         if (cause != null && !active) {
             throw new GroupUnreachableException("the group did not answer", cause);
         }
+        return notified;
     }
 
     /**
@@ -621,12 +640,15 @@ final class ResourceAgent implements AutoCloseable {
         if (position == null) {
             position = resource.isNumbered() ? new ResourcePosition(resource) : new PlacePosition<>(resource::place);
         }
-        RestoreDetector.Finding found = new RestoreDetector(coordinator, port).checkResource(resource.name(), position);
+        PrimaryCheck<ResourceUnreachableException> primary = primaryWatch.newCheck();
+        RestoreDetector detector = new RestoreDetector(coordinator, port);
+        RestoreDetector.Finding found = detector.checkResource(resource.name(), position, primary);
         Position<ResourceUnreachableException> decisions =
                 found.refusalReason().isEmpty() ? resource.otherModes().evidenceOfDecisions() : null;
         if (decisions != null) {
-            found = new RestoreDetector(coordinator, port).checkResource(resource.name(), decisions);
+            found = detector.checkResource(resource.name(), decisions, primary);
         }
+        primaryWatch.onChecked(primary);
         identityMismatch = found.identityMismatch();
         restoreCheckPending = !identityMismatch.isEmpty();
         if (!found.suspensionReason().isEmpty() && logFilter.isNewMessage("suspended", found.suspensionReason())) {
@@ -642,6 +664,10 @@ final class ResourceAgent implements AutoCloseable {
         }
         restoreCheckPending = true;
         return !runRestoreCheckIfNeeded().refusalReason().isEmpty();
+    }
+
+    long primaryChanges() {
+        return primaryWatch.changes();
     }
 
     long suspendingIncidentId() {

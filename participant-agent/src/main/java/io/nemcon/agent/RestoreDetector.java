@@ -85,12 +85,16 @@ final class RestoreDetector {
      * Checks a resource, and opens an incident if it was restored to an earlier state.
      *
      * @param position read after the coordinator has responded
+     * @param primary runs before anything is recorded or reported, because a copy must not speak for its original
      */
-    <X extends Exception> Finding checkResource(ResourceName resource, Position<X> position)
+    <X extends Exception> Finding checkResource(ResourceName resource, Position<X> position, PrimaryCheck<X> primary)
             throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // No other process uses an embedded ledger, so a different database under this name does no harm.
-            String unnumberedMismatch = embedded ? "" : findIdentityMismatch(resource, position, true, false);
+            String unnumberedMismatch = embedded
+                    ? ""
+                    : findIdentityMismatch(resource, position, primary, true, false)
+                            .reason();
             return unnumberedMismatch.isEmpty() && position.showsLostCommits()
                     ? checkForLostCommits(resource, position)
                     : new Finding(unnumberedMismatch, "");
@@ -100,9 +104,11 @@ final class RestoreDetector {
         long serverIncarnation = position.run();
         long number = position.take();
         boolean aboveHighWaterMark = number > standing.mark();
-        String mismatch = findIdentityMismatch(resource, position, aboveHighWaterMark, standing.mark() == 0);
-        if (!mismatch.isEmpty()) {
-            return position.goesOnAsStranger(mismatch) ? Finding.OK : new Finding(mismatch, "");
+        Mismatch mismatch = findIdentityMismatch(resource, position, primary, aboveHighWaterMark, standing.mark() == 0);
+        if (!mismatch.reason().isEmpty()) {
+            return mismatch.isUnrelated() && position.goesOnAsStranger(mismatch.reason())
+                    ? Finding.OK
+                    : new Finding(mismatch.reason(), "");
         }
         long incident = standing.incident();
         boolean ok = incident == 0;
@@ -207,38 +213,56 @@ final class RestoreDetector {
     }
 
     /**
-     * Describes how this database differs from the one that the coordinator has recorded under its name. Returns an
-     * empty string if they match, if none is recorded yet, or if they cannot be compared.
+     * @param reason empty if the database is the recorded one, if none is recorded yet, or if they cannot be compared
+     * @param isUnrelated whether its identity differs, so that it is not a copy on another server
+     */
+    private record Mismatch(String reason, boolean isUnrelated) {}
+
+    /**
+     * Compares this database with the one that the coordinator has recorded under its name.
      *
      * @param aboveHighWaterMark whether the database's transaction numbers are above the highest committed one. Only
      *     then may the coordinator record the database, or accept it as the replacement of another
      * @param hasNoCommits whether the coordinator knows of no committed branch in this resource
      */
-    private <X extends Exception> String findIdentityMismatch(
-            ResourceName resource, Position<X> position, boolean aboveHighWaterMark, boolean hasNoCommits)
+    private <X extends Exception> Mismatch findIdentityMismatch(
+            ResourceName resource,
+            Position<X> position,
+            PrimaryCheck<X> primary,
+            boolean aboveHighWaterMark,
+            boolean hasNoCommits)
             throws X, GroupUnreachableException, InterruptedException {
         String database = position.database();
         if (database.isEmpty()) {
-            return "";
+            return new Mismatch(primary.refusal(), false);
         }
         port.databaseFound(resource, NumberedPlace.extractLocation(database));
         boolean mayRecord = aboveHighWaterMark && position.isLasting();
         Result result = recordOrCompareIdentity(resource, database, mayRecord ? "" : database);
-        if (result instanceof Result.OtherDatabase other
-                && aboveHighWaterMark
-                && (position.succeeds(other.known()) || hasNoCommits && isReplaceable(resource))) {
-            if (!mayRecord) {
-                return "";
+        if (result instanceof Result.OtherDatabase other) {
+            boolean related = aboveHighWaterMark
+                    ? position.succeeds(other.known()) || hasNoCommits && isReplaceable(resource)
+                    : position.isRestoredFrom(other.known());
+            if (!related) {
+                position.timelinesTaken();
+                return new Mismatch(describeIdentityMismatch(resource, database, other), true);
             }
-            result = recordOrCompareIdentity(resource, database, other.known());
+        }
+        String refusal = primary.refusal();
+        if (!refusal.isEmpty()) {
+            return new Mismatch(refusal, false);
+        }
+        if (mayRecord && result instanceof Result.OtherDatabase replaced) {
+            result = recordOrCompareIdentity(resource, database, replaced.known());
         }
         if (!(result instanceof Result.Refused)) {
             position.timelinesTaken();
         }
-        return result instanceof Result.OtherDatabase other
-                        && (aboveHighWaterMark || !position.isRestoredFrom(other.known()))
-                ? describeIdentityMismatch(resource, database, other)
-                : "";
+        return new Mismatch(
+                mayRecord && result instanceof Result.OtherDatabase other
+                        ? describeIdentityMismatch(resource, database, other)
+                        : "",
+                true);
     }
 
     /**

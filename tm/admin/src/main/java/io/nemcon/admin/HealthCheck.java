@@ -11,6 +11,7 @@ import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.Page;
 import io.nemcon.cli.group.ResourceView;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
@@ -26,7 +27,9 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Reads the state of a group, and applies the rules of {@code io.nemcon.node.health} to it. It has no rule of its own.
@@ -140,6 +143,11 @@ public final class HealthCheck {
     private void checkDatabases(List<ResourceView> databases) throws AskFailedException, InterruptedException {
         long listeningMs = listeningMs(databases);
         databases.forEach(one -> found.addAll(DatabaseRules.of(one.row(), one.report(), listeningMs, nowMs)));
+        Set<ResourceName> names =
+                databases.stream().map(one -> one.row().resource()).collect(Collectors.toSet());
+        client.aliases().stream()
+                .filter(alias -> names.contains(alias.other()) || names.contains(alias.recovered()))
+                .forEach(alias -> found.add(DatabaseRules.otherName(alias)));
         areas.put(Area.DATABASES, databases.size() + " known");
     }
 

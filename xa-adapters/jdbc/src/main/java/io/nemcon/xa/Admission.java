@@ -6,6 +6,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.FailoverMonitor;
+import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.ConnectionMap;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.socket.ChangingServer;
@@ -20,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the use of a restarted database until the group has confirmed that it was not set back to an older state,
- * and again if an incident says so later.
+ * Refuses the use of a restarted database until the group has confirmed that it is no copy and was not set back to an
+ * older state, and again if an incident says so later.
  * Costs one query for each connection of the pool, and one request to the group for each start of the server.
  * Behind a pooler it costs one query for each use of a connection. Thread-safe.
  */
@@ -43,21 +44,26 @@ final class Admission {
     /** Why lost commits would not be noticed on the server that was admitted last; empty if nothing is known. */
     private volatile String lostCommits = "";
 
-    /** What was admitted since the last suspension. The next one replaces it, and so has everything checked again. */
+    /**
+     * What was admitted since the last suspension or change of the primary. The next one replaces it, and so has
+     * everything checked again.
+     */
     private static final class Admitted {
         final long suspension;
+        final long primaryChanges;
 
         /** The driver's own connections. */
         final ConnectionMap<Boolean> connections = new ConnectionMap<>();
 
         volatile String incarnation = "";
 
-        Admitted(long suspension) {
+        Admitted(long suspension, long primaryChanges) {
             this.suspension = suspension;
+            this.primaryChanges = primaryChanges;
         }
     }
 
-    private volatile Admitted admitted = new Admitted(0);
+    private volatile Admitted admitted = new Admitted(0, 0);
 
     private record Refused(String incarnation, String why, long untilNanos) {}
 
@@ -116,12 +122,13 @@ final class Admission {
         Connection physical = pooled.unwrap(Connection.class);
         Admitted known = admitted;
         long suspension = registrar.suspension(name);
-        if (known.suspension != suspension) {
-            known = new Admitted(suspension);
-            admitted = known;
-            if (monitor != null) {
+        long primaryChanges = registrar.primaryChanges(name);
+        if (known.suspension != suspension || known.primaryChanges != primaryChanges) {
+            if (monitor != null && known.suspension != suspension) {
                 monitor.lossIsKnown();
             }
+            known = new Admitted(suspension, primaryChanges);
+            admitted = known;
         }
         FailoverMonitor.Verdict verdict = monitor == null ? FailoverMonitor.Verdict.UNCHANGED : monitor.check(pooled);
         if (verdict == FailoverMonitor.Verdict.READ_ONLY || verdict == FailoverMonitor.Verdict.REPLACE) {
@@ -159,8 +166,10 @@ final class Admission {
         if (monitor != null) {
             lostCommits = monitor.limitation(pooled).orElse("");
         }
-        String why =
-                registrar.refusal(name, monitor == null ? Objects.requireNonNull(own) : monitor.position(own, pooled));
+        String why = registrar.refusal(
+                name,
+                monitor == null ? Objects.requireNonNull(own) : monitor.position(own, pooled),
+                () -> PrimaryServer.of(pooled));
         if (!why.isEmpty()) {
             refused = new Refused(incarnation, why, System.nanoTime() + REFUSED_FOR_NANOS);
             throw refusal(why);

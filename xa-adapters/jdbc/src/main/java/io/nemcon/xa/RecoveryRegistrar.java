@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.agent.ServerQuestion;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 
@@ -29,6 +30,17 @@ public interface RecoveryRegistrar {
      */
     default String refusal(ResourceName name, Position<SQLException> position) throws SQLException {
         return "";
+    }
+
+    /** Like {@link #refusal(ResourceName, Position)}, and also refuses a copy of the database on another server. */
+    default String refusal(ResourceName name, Position<SQLException> position, ServerQuestion<SQLException> server)
+            throws SQLException {
+        return refusal(name, position);
+    }
+
+    /** See {@link ParticipantAgent#primaryChanges}. Called before each use. */
+    default long primaryChanges(ResourceName name) {
+        return 0;
     }
 
     /**
@@ -60,6 +72,18 @@ public interface RecoveryRegistrar {
             @Override
             public String refusal(ResourceName name, Position<SQLException> position) throws SQLException {
                 return agent.refusal(name, position);
+            }
+
+            @Override
+            public String refusal(
+                    ResourceName name, Position<SQLException> position, ServerQuestion<SQLException> server)
+                    throws SQLException {
+                return agent.refusal(name, position, server);
+            }
+
+            @Override
+            public long primaryChanges(ResourceName name) {
+                return agent.primaryChanges(name);
             }
 
             @Override

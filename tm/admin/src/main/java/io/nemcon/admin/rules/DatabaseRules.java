@@ -2,6 +2,7 @@ package io.nemcon.admin.rules;
 
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Answer.SessionInfo;
+import io.nemcon.core.protocol.PrimaryAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.node.health.AgentRules;
 import io.nemcon.node.health.Phrases;
@@ -60,6 +61,20 @@ public final class DatabaseRules {
             found.remove(Rule.PREPARED_TOO_LONG);
         }
         return List.copyOf(found.values());
+    }
+
+    /** Returns the problem of a database that its standalone agent knows by another name. */
+    public static Problem otherName(PrimaryAnswer.Alias alias) {
+        String name = alias.other().value();
+        return new Problem(
+                Rule.AGENT_NAME_DIFFERS,
+                name,
+                name,
+                "A standalone agent knows " + name + " as " + alias.recovered(),
+                "Both names lead to the same database, but an agent finishes only the branches of its own name.",
+                0,
+                "database " + name,
+                "Correct the name in the agent's configuration, or add " + name + " to it");
     }
 
     private SessionInfo agent() {

@@ -13,8 +13,10 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.AnswerCodec;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.core.protocol.PrimaryAnswer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
@@ -220,6 +222,14 @@ public final class GroupClient implements AutoCloseable {
     /** Returns the transactions that wait in databases; none if the leader's release does not know them. */
     public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
         return askIfKnown(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked)
+                .orElse(List.of());
+    }
+
+    /** Returns the databases whose standalone agent knows them by another name; none if the leader cannot tell. */
+    public List<PrimaryAnswer.Alias> aliases() throws AskFailedException, InterruptedException {
+        byte[] request = QueryCodec.encode(new DeciderQuery.Aliases());
+        return askIfKnown(LedgerProtocol.QUERY, request, answer -> ((PrimaryAnswer.Aliases) AnswerCodec.decode(answer))
+                        .aliases())
                 .orElse(List.of());
     }
 

@@ -12,6 +12,8 @@ import picocli.CommandLine.HelpCommand;
         subcommands = {
             ResourceListCommand.class,
             ResourceShowCommand.class,
+            ResourceServersCommand.class,
+            ResourceBindCommand.class,
             ResourceRemoveCommand.class,
             HelpCommand.class
         })

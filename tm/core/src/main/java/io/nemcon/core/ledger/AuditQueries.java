@@ -82,6 +82,14 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
     }
 
     @Override
+    public Words bindResource(OperatorCommand.BindResource command) {
+        String outcome = command.server() == OperatorCommand.BindResource.ANY
+                ? "every server is admitted"
+                : "server " + command.server() + " is the primary";
+        return new Words("resource bind", command.resource().value(), true, outcome);
+    }
+
+    @Override
     public Words releaseLock(OperatorCommand.ReleaseLock command) {
         return new Words("lock release", command.lock().value(), true, "taken from its holders");
     }

@@ -234,7 +234,16 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     }
 
     @Override
+    public Result serverFound(DeciderCommand.ServerFound command) {
+        return alive == null ? new Result.SessionEnded(sender) : new PrimaryRules(ledger).found(alive, command);
+    }
+
+    @Override
     public Result settled(DeciderCommand.Settled command) {
+        Result stale = new PrimaryRules(ledger).refusalOfAnswer(command.decider(), sender);
+        if (stale != null) {
+            return stale;
+        }
         List<ResourceName> wanted = new ArrayList<>();
         for (Gtrid gtrid : command.committed()) {
             wanted.addAll(committed(gtrid, List.of(), command.decider(), false));
@@ -373,6 +382,10 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
 
     @Override
     public Result lookedThrough(DeciderCommand.LookedThrough command) {
+        Result stale = new PrimaryRules(ledger).refusalOfAnswer(command.resource(), sender);
+        if (stale != null) {
+            return stale;
+        }
         new KeptLocks(ledger).lookedThrough(command.resource(), command.gtrids());
         return new Result.Done();
     }

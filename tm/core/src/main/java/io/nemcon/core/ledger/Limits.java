@@ -24,6 +24,9 @@ public final class Limits {
     /** Last resource commits that are remembered as having branches which the group was not told of. */
     static final int UNLISTED_COMMITS_MAX = 10_000;
 
+    /** Refused servers that are remembered for one resource, and as many former primaries. */
+    static final int FORMER_SERVERS_MAX = 4;
+
     /** Decisions of operators that are kept. */
     public static final int RESOLUTIONS_MAX = 100_000;
     /** Decided transactions with unfinished branches. At the limit commits are refused, but rollbacks are not. */

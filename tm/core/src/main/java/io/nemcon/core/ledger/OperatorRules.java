@@ -165,6 +165,11 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
     }
 
     @Override
+    public String bindResource(OperatorCommand.BindResource bind) {
+        return new PrimaryRules(ledger).refusalOf(bind);
+    }
+
+    @Override
     public String releaseLock(OperatorCommand.ReleaseLock release) {
         Lock lock = ledger.locks.find(release.lock());
         if (lock == null || lock.holders().isEmpty()) {

@@ -216,6 +216,12 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         return new Result.Done();
     }
 
+    @Override
+    public Result bindResource(OperatorCommand.BindResource bind) {
+        new PrimaryRules(ledger).bind(bind);
+        return new Result.Done();
+    }
+
     /** Keeps nothing: the audit has every command, and so this one too. */
     @Override
     public Result note(OperatorCommand.Note note) {

@@ -43,6 +43,10 @@ final class QueryRunner {
             return new Answer.Clearances(question.branches().stream()
                     .map(branch -> held.clearance(question.resource(), branch))
                     .toList());
+        } else if (query instanceof DeciderQuery.Servers question) {
+            return new PrimaryRules(ledger).servers(question.resource(), question.agent());
+        } else if (query instanceof DeciderQuery.Aliases) {
+            return new PrimaryRules(ledger).aliases();
         } else if (query instanceof Query.Sessions) {
             return new Answer.Sessions(ledger.sessions.alive().stream()
                     .limit(AnswerCodec.ROWS_MAX)
@@ -187,7 +191,9 @@ final class QueryRunner {
                 || !ledger.settlements.isEmpty()
                 || !ledger.searches.isEmpty();
         return new Answer.AgentState(
-                resource != null && new AgentRanking(ledger, resource).isRegistered(agent),
+                resource != null
+                        && new AgentRanking(ledger, resource).isRegistered(agent)
+                        && !PrimaryRules.awaits(resource, agent),
                 resource != null && agent.equals(resource.active()),
                 workWaiting,
                 standing(name));

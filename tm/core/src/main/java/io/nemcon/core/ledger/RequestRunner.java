@@ -315,6 +315,10 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
             return new Result.Refused("resource " + command.resource() + " can't be scanned through index "
                     + command.throughIndex() + ", the ledger is at " + ledger.index);
         }
+        Result stale = new PrimaryRules(ledger).refusalOfAnswer(resource.name, sender);
+        if (stale != null) {
+            return stale;
+        }
         resource.scannedThrough = Math.max(resource.scannedThrough, command.throughIndex());
         resource.scannedMs = ledger.timeMs;
         new HeldBranches(ledger).scanned(resource);

@@ -60,6 +60,8 @@ final class Resources {
 
         RestoreReview review = RestoreReview.NONE;
 
+        final PrimaryBinding binding = new PrimaryBinding();
+
         Resource(ResourceName name) {
             this.name = name;
         }
@@ -140,6 +142,7 @@ final class Resources {
         for (Resource resource : byName.values()) {
             resource.agents.remove(session);
             resource.words.remove(session.index());
+            resource.binding.agents.remove(session.index());
         }
     }
 
@@ -147,6 +150,7 @@ final class Resources {
     static boolean removeAgent(Resource resource, SessionId session) {
         boolean wasActive = session.equals(resource.active());
         resource.agents.remove(session);
+        resource.binding.agents.remove(session.index());
         return wasActive && resource.active() != null;
     }
 
@@ -187,6 +191,7 @@ final class Resources {
             }
             resource.reportsOwed.forEach(hash::add);
             resource.review.hashInto(hash);
+            resource.binding.hashInto(hash);
             if (!resource.reached.equals(NOWHERE)) {
                 hash.add(resource.reached.timeline()).add(resource.reached.position());
             }

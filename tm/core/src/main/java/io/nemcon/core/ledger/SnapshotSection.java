@@ -83,6 +83,23 @@ enum SnapshotSection {
             ledger.resources.all().forEach(resource -> resource.review = RestoreReview.readFrom(in));
             ledger.unlistedCommits.readFrom(in);
         }
+    },
+
+    PRIMARIES {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.resources.all().stream().anyMatch(resource -> !resource.binding.isEmpty());
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.binding.writeTo(out));
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.binding.readFrom(in));
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

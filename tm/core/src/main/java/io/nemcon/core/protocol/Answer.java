@@ -27,6 +27,7 @@ public sealed interface Answer
                 Answer.Agents,
                 Answer.Clearances,
                 LockAnswer,
+                PrimaryAnswer,
                 RegistryAnswer {
 
     /** Answers {@link Query.Outcomes}: one row for each gtrid, in the order of the question. */

@@ -36,7 +36,7 @@ public final class AnswerCodec {
     private static final int LOG_POSITION = 15;
     private static final int GROUP = 40;
     private static final int AGENTS = 41;
-    private static final int CLEARANCES = 42;
+    private static final int CLEARANCES = 42; // 43 and 44 are in PrimaryCodec
 
     private AnswerCodec() {}
 
@@ -78,6 +78,8 @@ public final class AnswerCodec {
             writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
         } else if (answer instanceof Answer.Clearances cleared) {
             writeList(out.writeByte(CLEARANCES), cleared.clearances(), Enums::write);
+        } else if (answer instanceof PrimaryAnswer primary) {
+            PrimaryCodec.write(out, primary);
         } else if (answer instanceof Answer.LogPosition reached) {
             out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
         } else if (answer instanceof Answer.Deciders deciders) {
@@ -127,6 +129,7 @@ public final class AnswerCodec {
             case GROUP -> new Answer.Group(new GroupId(in.readLong()), in.readInt());
             case AGENTS -> new Answer.Agents(readList(in, AnswerCodec::readAgent));
             case CLEARANCES -> new Answer.Clearances(readList(in, from -> Enums.read(from, Clearance.values())));
+            case PrimaryCodec.SERVERS, PrimaryCodec.ALIASES -> PrimaryCodec.read(tag, in);
             case LOG_POSITION -> new Answer.LogPosition(in.readLong(), in.readLong());
             case DECIDERS -> new Answer.Deciders(DeciderCodec.readResources(in), DeciderCodec.readResources(in));
             case AUDIT -> new Answer.Audit(in.readBoolean(), readList(in, OperatorRows::readAudit), in.readBoolean());

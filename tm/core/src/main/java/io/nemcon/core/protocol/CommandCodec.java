@@ -51,7 +51,7 @@ public final class CommandCodec {
     private static final int RECOGNIZE = 28;
     private static final int SCANNED = 20;
     private static final int OPEN_INCIDENT = 21;
-    private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 37 and 44 in OperatorCodec
+    private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 38 and 44 in OperatorCodec
     private static final int UPDATE_FOREIGN = 55;
     private static final int ACQUIRE = 40;
     private static final int RELEASE = 41;
@@ -137,6 +137,7 @@ public final class CommandCodec {
                     DeciderCodec.COMMITTED,
                     DeciderCodec.KEEPS_LOCKS,
                     DeciderCodec.USED_DATABASES,
+                    DeciderCodec.SERVER_FOUND,
                     DeciderCodec.LOOKED_THROUGH -> new Command.FromSession(readHeader(in), DeciderCodec.read(tag, in));
             case EXPIRE_INSTANCES -> new Command.ExpireInstances();
             case UPDATE_FOREIGN -> RegistryCodec.readForeign(in);
@@ -146,6 +147,7 @@ public final class CommandCodec {
                     OperatorCodec.RELEASE_LOCK,
                     OperatorCodec.REMOVE_INSTANCE,
                     OperatorCodec.DECLARE_RESTORE,
+                    OperatorCodec.BIND_RESOURCE,
                     OperatorCodec.NOTE ->
                 new Command.FromOperator(in.readString(), in.readString(), OperatorCodec.read(tag, in));
             default ->

@@ -26,6 +26,7 @@ final class DeciderCodec {
     static final int UNREPORTED = 69;
     static final int REACHED = 70;
     static final int USED_DATABASES = 71;
+    static final int SERVER_FOUND = 72;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -34,6 +35,8 @@ final class DeciderCodec {
     static final int REPORTS_OWED = 18;
     static final int REPORTS_AWAITED = 19;
     static final int LOG_POSITION = 23;
+    static final int SERVERS = 44;
+    static final int ALIASES = 45;
 
     private DeciderCodec() {}
 
@@ -50,6 +53,8 @@ final class DeciderCodec {
             return REACHED;
         } else if (command instanceof DeciderCommand.UsedDatabases) {
             return USED_DATABASES;
+        } else if (command instanceof DeciderCommand.ServerFound) {
+            return SERVER_FOUND;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -83,6 +88,12 @@ final class DeciderCodec {
                 new DeciderCommand.Settled(new ResourceName(in.readString()), readGtrids(in), readGtrids(in));
             case COMMITTED -> new DeciderCommand.Committed(readCommitted(in), CommandCodec.readDecidedBranches(in));
             case USED_DATABASES -> new DeciderCommand.UsedDatabases(readGtrids(in), readResources(in));
+            case SERVER_FOUND ->
+                new DeciderCommand.ServerFound(
+                        new ResourceName(in.readString()),
+                        in.readString(),
+                        in.readVar(),
+                        Enums.read(in, DeciderCommand.ServerFound.Kind.values()));
             case KEEPS_LOCKS -> new DeciderCommand.KeepsLocks(readResources(in));
             case LOOKED_THROUGH -> new DeciderCommand.LookedThrough(new ResourceName(in.readString()), readGtrids(in));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known command about last resources");
@@ -100,6 +111,14 @@ final class DeciderCodec {
             out.writeByte(REPORTS_AWAITED).writeString(question.resource().value());
         } else if (query instanceof DeciderQuery.LogPosition question) {
             out.writeByte(LOG_POSITION).writeString(question.resource().value());
+        } else if (query instanceof DeciderQuery.Servers question) {
+            SessionId agent = question.agent();
+            out.writeByte(SERVERS).writeString(question.resource().value()).writeBoolean(agent != null);
+            if (agent != null) {
+                out.writeVar(agent.index());
+            }
+        } else if (query instanceof DeciderQuery.Aliases) {
+            out.writeByte(ALIASES);
         }
     }
 
@@ -109,6 +128,10 @@ final class DeciderCodec {
             case REPORTS_OWED -> new DeciderQuery.ReportsOwed(new ResourceName(in.readString()));
             case REPORTS_AWAITED -> new DeciderQuery.ReportsAwaited(new ResourceName(in.readString()));
             case LOG_POSITION -> new DeciderQuery.LogPosition(new ResourceName(in.readString()));
+            case SERVERS ->
+                new DeciderQuery.Servers(
+                        new ResourceName(in.readString()), in.readBoolean() ? new SessionId(in.readVar()) : null);
+            case ALIASES -> new DeciderQuery.Aliases();
             default -> new DeciderQuery.DecidersOf(Gtrid.readFrom(in));
         };
     }
@@ -230,6 +253,13 @@ final class DeciderCodec {
         @Override
         public ByteWriter usedDatabases(DeciderCommand.UsedDatabases command) {
             writeResources(gtrids(command.gtrids()), command.resources());
+            return out;
+        }
+
+        @Override
+        public ByteWriter serverFound(DeciderCommand.ServerFound command) {
+            out.writeString(command.resource().value()).writeString(command.server());
+            Enums.write(out.writeVar(command.version()), command.kind());
             return out;
         }
 

@@ -265,6 +265,39 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Reports the server that accepts writes under a resource's name. The sender has to read {@code version} first, and
+     * look at the server second. Answered with NotApplicable if the version has changed since.
+     *
+     * @param server its id; empty if an agent has found none
+     */
+    record ServerFound(ResourceName resource, String server, long version, Kind kind) implements DeciderCommand {
+
+        public static final int SERVER_LENGTH_MAX = 200;
+
+        /** New constants go at the end. */
+        public enum Kind {
+            /** An agent does its {@link PrimaryAnswer.Duty}. */
+            BY_AGENT,
+            /** The sender wants to work in this server. */
+            CLAIM,
+            /** The same, and it has waited long enough for the agents. */
+            CLAIM_AFTER_TIMEOUT
+        }
+
+        public ServerFound {
+            if (server.length() > SERVER_LENGTH_MAX || server.isEmpty() && kind != Kind.BY_AGENT) {
+                throw new IllegalArgumentException(
+                        "a server's id has 1 to " + SERVER_LENGTH_MAX + " characters, not " + server.length());
+            }
+        }
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.serverFound(this);
+        }
+    }
+
+    /**
      * A transaction that was committed by a database's own decision.
      *
      * @param left its branches that are not known to be committed, for agents to finish
@@ -275,7 +308,7 @@ public sealed interface DeciderCommand extends SessionCommand {
         }
     }
 
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
+    /** Handles every command. */
     interface Visitor<R> {
         R decidesIn(DecidesIn command);
 
@@ -298,5 +331,10 @@ public sealed interface DeciderCommand extends SessionCommand {
         R lookedThrough(LookedThrough command);
 
         R usedDatabases(UsedDatabases command);
+
+        /** Has a default, because this interface was released without it. */
+        default R serverFound(ServerFound command) {
+            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.nemcon.core.protocol;
 
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import org.jspecify.annotations.Nullable;
 
 /** A question about transactions that one of their databases decides. */
 public sealed interface DeciderQuery extends Query {
@@ -30,4 +32,14 @@ public sealed interface DeciderQuery extends Query {
 
     /** Asks for the newest {@link DeciderCommand.Reached} of a resource. Answered with {@link Answer.LogPosition}. */
     record LogPosition(ResourceName resource) implements DeciderQuery {}
+
+    /**
+     * Asks which servers were found under this name. Answered with {@link PrimaryAnswer.Servers}.
+     *
+     * @param agent the session whose duty is wanted; null for none
+     */
+    record Servers(ResourceName resource, @Nullable SessionId agent) implements DeciderQuery {}
+
+    /** Asks which databases have a standalone agent only under another name. Answered with {@link PrimaryAnswer.Aliases}. */
+    record Aliases() implements DeciderQuery {}
 }

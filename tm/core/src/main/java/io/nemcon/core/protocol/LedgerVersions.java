@@ -39,7 +39,8 @@ import java.util.stream.Collectors;
  *     budget limits the number of foreign instances, and their documents may be longer and name a credential;
  *     an operator may remove an instance ({@link OperatorCommand.RemoveInstance})
  * 14  committed branches that are prepared in a restored database are held until an operator has said what was
- *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back
+ *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
+ *     database server ({@link DeciderCommand.ServerFound})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -123,6 +124,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version the committed branches of a restored database wait for an operator. */
     public static final int WITH_HELD_BRANCHES = 14;
 
+    /** Since this version a resource is bound to one database server, so that a copy is refused. */
+    public static final int WITH_PRIMARIES = 14;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
 
@@ -130,6 +134,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (command instanceof Command.FromOperator operator) {
             if (operator.body() instanceof OperatorCommand.DeclareRestore) {
                 return WITH_HELD_BRANCHES;
+            }
+            if (operator.body() instanceof OperatorCommand.BindResource) {
+                return WITH_PRIMARIES;
             }
             if (operator.body() instanceof OperatorCommand.RemoveInstance) {
                 return WITH_LARGE_SITES;
@@ -148,6 +155,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
+        }
+        if (request.body() instanceof DeciderCommand.ServerFound) {
+            return WITH_PRIMARIES;
         }
         if (request.body() instanceof DeciderCommand.UsedDatabases) {
             return WITH_USED_DATABASES;

@@ -17,6 +17,7 @@ final class OperatorCodec {
     static final int NOTE = 35;
     static final int REMOVE_INSTANCE = 36;
     static final int DECLARE_RESTORE = 37;
+    static final int BIND_RESOURCE = 38;
 
     private OperatorCodec() {}
 
@@ -28,6 +29,7 @@ final class OperatorCodec {
                 new OperatorCommand.DeclareRestore(in.readVar(), Enums.read(in, RestoreScope.values()));
             case REMOVE_RESOURCE ->
                 new OperatorCommand.RemoveResource(new ResourceName(in.readString()), in.readBoolean());
+            case BIND_RESOURCE -> new OperatorCommand.BindResource(new ResourceName(in.readString()), in.readVar());
             case RELEASE_LOCK -> new OperatorCommand.ReleaseLock(new LockName(in.readString()), in.readVar());
             case REMOVE_INSTANCE -> new OperatorCommand.RemoveInstance(RegistryCodec.readKey(in), in.readLong());
             case NOTE -> new OperatorCommand.Note(in.readString(), in.readString(), in.readBoolean(), in.readString());
@@ -59,6 +61,11 @@ final class OperatorCodec {
         public ByteWriter declareRestore(OperatorCommand.DeclareRestore command) {
             Enums.write(begin(DECLARE_RESTORE).writeVar(command.incident()), command.scope());
             return out;
+        }
+
+        @Override
+        public ByteWriter bindResource(OperatorCommand.BindResource command) {
+            return begin(BIND_RESOURCE).writeString(command.resource().value()).writeVar(command.server());
         }
 
         @Override

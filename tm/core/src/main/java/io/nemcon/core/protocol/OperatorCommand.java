@@ -29,6 +29,22 @@ public sealed interface OperatorCommand {
         }
     }
 
+    /**
+     * Makes a server the primary of a resource, and refuses the present one.
+     *
+     * @param server its number in {@link PrimaryAnswer.Servers}, or {@link #ANY}
+     */
+    record BindResource(ResourceName resource, long server) implements OperatorCommand {
+
+        /** Admits every server, because several primaries share the database. */
+        public static final long ANY = 0;
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.bindResource(this);
+        }
+    }
+
     /** Says what was restored, for an open {@link IncidentKind#RESOURCE_SET_BACK}, which stays open. */
     record DeclareRestore(long incident, RestoreScope scope) implements OperatorCommand {
         @Override
@@ -140,6 +156,11 @@ public sealed interface OperatorCommand {
         R removeInstance(RemoveInstance command);
 
         R note(Note command);
+
+        /** Has a default, because this interface was released without it. */
+        default R bindResource(BindResource command) {
+            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
+        }
 
         /** Has a default, because this interface was released without it. */
         default R declareRestore(DeclareRestore command) {

@@ -27,7 +27,7 @@ public final class QueryCodec {
     private static final int RESOURCE = 11;
     private static final int REHEARSE = 12;
     private static final int STANDING = 13;
-    private static final int AUDIT = 16; // 14, 15, 18, 19 and 23 are in DeciderCodec
+    private static final int AUDIT = 16; // 14, 15, 18, 19, 23, 44 and 45 are in DeciderCodec
     private static final int LOCKS = 20;
     private static final int CLAIMS = 21;
     private static final int AWAITED = 22;
@@ -151,6 +151,8 @@ public final class QueryCodec {
                         DeciderCodec.DECIDERS_OF,
                         DeciderCodec.REPORTS_OWED,
                         DeciderCodec.REPORTS_AWAITED,
+                        DeciderCodec.SERVERS,
+                        DeciderCodec.ALIASES,
                         DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
                 case RestoreCodec.UNFINISHED_WHILE_HELD, RestoreCodec.MAY_COMMIT -> RestoreCodec.read(tag, in);
                 default -> decodeOperators(tag, in);

@@ -51,7 +51,8 @@ final class RandomMessages {
 
     private Command.FromOperator operatorCommand() {
         OperatorCommand body =
-                switch (random.nextInt(6)) {
+                switch (random.nextInt(7)) {
+                    case 6 -> new OperatorCommand.BindResource(resource(), number());
                     case 5 -> new OperatorCommand.DeclareRestore(number(), any(RestoreScope.values()));
                     case 4 -> new OperatorCommand.Note("x" + text(49), text(300), random.nextBoolean(), text(500));
                     case 0 -> new OperatorCommand.Resolve(gtrid(), any(Decision.values()));
@@ -92,7 +93,10 @@ final class RandomMessages {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(10)) {
+            case 9 ->
+                new DeciderCommand.ServerFound(
+                        resource(), "s" + text(199), number(), any(DeciderCommand.ServerFound.Kind.values()));
             case 7 -> new DeciderCommand.Reached(resource(), number(), number());
             case 6 -> new DeciderCommand.Unreported(resource(), session(), list(3, this::decided));
             case 0 -> new DeciderCommand.DecidesIn(list(5, this::resource), number());
@@ -245,7 +249,9 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(29)) {
+        return switch (random.nextInt(31)) {
+            case 29 -> new DeciderQuery.Servers(resource(), random.nextBoolean() ? null : session());
+            case 30 -> new DeciderQuery.Aliases();
             case 27 -> new RestoreQuery.UnfinishedWhileHeld(resource());
             case 28 ->
                 new RestoreQuery.MayCommit(resource(), list(4, () -> decided().id(gtrid())));
@@ -282,7 +288,18 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(21)) {
+        return switch (random.nextInt(23)) {
+            case 21 ->
+                new PrimaryAnswer.Servers(
+                        random.nextBoolean(),
+                        number(),
+                        list(
+                                4,
+                                () -> new PrimaryAnswer.Server(
+                                        number(), any(PrimaryAnswer.Role.values()), text(200), text(200), number())),
+                        random.nextInt(100),
+                        any(PrimaryAnswer.Duty.values()));
+            case 22 -> new PrimaryAnswer.Aliases(list(4, () -> new PrimaryAnswer.Alias(resource(), resource())));
             case 20 -> new Answer.Clearances(list(6, () -> any(Clearance.values())));
             case 18 -> new Answer.Group(gtrid().group(), random.nextInt());
             case 19 ->

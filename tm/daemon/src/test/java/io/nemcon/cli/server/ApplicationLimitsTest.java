@@ -184,6 +184,7 @@ class ApplicationLimitsTest {
                 new DeciderCommand.DecidesIn(List.of(ORDERS)),
                 new DeciderCommand.Admitted(ORDERS, 1, 1),
                 new DeciderCommand.Reached(ORDERS, 1, 1),
+                new DeciderCommand.ServerFound(ORDERS, "a server", 0, DeciderCommand.ServerFound.Kind.CLAIM),
                 new DeciderCommand.Unreported(ORDERS, shop.session, List.of()),
                 new DeciderCommand.Settle(ORDERS, List.of(gtrid)),
                 new DeciderCommand.KeepsLocks(List.of(ORDERS)),

@@ -177,6 +177,7 @@ class WireRolesTest {
                         new DeciderQuery.ReportsOwed(orders),
                         new DeciderQuery.ReportsAwaited(orders),
                         new DeciderQuery.LogPosition(orders),
+                        new DeciderQuery.Servers(orders, session),
                         new RestoreQuery.UnfinishedWhileHeld(orders),
                         new RestoreQuery.MayCommit(orders, List.of()),
                         new LockQuery.Locks("", "", 1),
@@ -187,6 +188,7 @@ class WireRolesTest {
                 .forEach(query -> expected.put(query, "operator application reader"));
         Stream.<Query>of(
                         new LockQuery.Awaited("", "", 1),
+                        new DeciderQuery.Aliases(),
                         new Query.Sessions(),
                         Query.Incidents.open(),
                         new Query.Incident(1),
@@ -220,6 +222,7 @@ class WireRolesTest {
                 new OperatorCommand.Resolve(node.gtrid(node.openSession("node"), 1), Decision.ABORT),
                 new OperatorCommand.CloseIncident(1),
                 new OperatorCommand.DeclareRestore(1, RestoreScope.SEVERAL_DATABASES),
+                new OperatorCommand.BindResource(new ResourceName("gone"), 1),
                 new OperatorCommand.ReleaseLock(new LockName("a"), 1),
                 new OperatorCommand.RemoveResource(new ResourceName("gone"), false),
                 new OperatorCommand.RemoveInstance(new InstanceKey(new ServiceName("shop"), "a"), 1),

@@ -75,6 +75,8 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
             may.requireResource(about.decider());
         } else if (query instanceof DeciderQuery.ReportsAwaited about) {
             may.requireResource(about.resource());
+        } else if (query instanceof DeciderQuery.Servers about) {
+            may.requireResource(about.resource());
         } else if (query instanceof DeciderQuery.LogPosition about) {
             may.requireResource(about.resource());
         }

@@ -36,6 +36,12 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
     }
 
     @Override
+    public SessionCommand serverFound(DeciderCommand.ServerFound command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
     public SessionCommand reached(DeciderCommand.Reached command) {
         may.requireResource(command.resource());
         return command;

@@ -76,6 +76,8 @@ public final class RequestRules {
             Map.entry(DeciderQuery.ReportsOwed.class, EVERYBODY),
             Map.entry(DeciderQuery.ReportsAwaited.class, EVERYBODY),
             Map.entry(DeciderQuery.LogPosition.class, EVERYBODY),
+            Map.entry(DeciderQuery.Servers.class, EVERYBODY),
+            Map.entry(DeciderQuery.Aliases.class, READERS),
             Map.entry(RestoreQuery.UnfinishedWhileHeld.class, EVERYBODY),
             Map.entry(RestoreQuery.MayCommit.class, EVERYBODY),
             Map.entry(LockQuery.Locks.class, EVERYBODY),

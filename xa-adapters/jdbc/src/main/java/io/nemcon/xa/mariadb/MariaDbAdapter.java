@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class MariaDbAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
+                PrimaryServer.Provider,
                 ServerLists,
                 RedoDialect.Provider,
                 LocalDialect,
@@ -102,6 +104,11 @@ public final class MariaDbAdapter
     @Override
     public @Nullable ServerSessions sessions(Connection connection) throws SQLException {
         return InnoDbSessions.open(connection);
+    }
+
+    @Override
+    public String primaryServer(Connection connection) throws SQLException {
+        return InnoDbPrimary.of(connection);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class MySqlAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
+                PrimaryServer.Provider,
                 ServerLists,
                 RedoDialect.Provider,
                 LocalDialect,
@@ -188,6 +190,11 @@ public final class MySqlAdapter
     @Override
     public @Nullable ServerSessions sessions(Connection connection) throws SQLException {
         return shared.sessions(connection);
+    }
+
+    @Override
+    public String primaryServer(Connection connection) throws SQLException {
+        return shared.primaryServer(connection);
     }
 
     @Override

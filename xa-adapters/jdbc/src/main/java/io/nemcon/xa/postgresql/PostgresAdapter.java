@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
@@ -16,12 +17,15 @@ import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
 public final class PostgresAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
+                PrimaryServer.Provider,
                 RedoDialect.Provider,
                 LocalDialect,
                 ScriptFormat,
@@ -107,6 +111,16 @@ public final class PostgresAdapter
     }
 
     // ---- local mode over plain JDBC, for a server that lacks functions or a wrapper that hides the driver
+
+    @Override
+    public String primaryServer(Connection connection) throws SQLException {
+        return PostgresIdentity.primaryServerOf(question -> {
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery(question)) {
+                return row.next() ? row.getString(1) : null;
+            }
+        });
+    }
 
     @Override
     public String productName() {

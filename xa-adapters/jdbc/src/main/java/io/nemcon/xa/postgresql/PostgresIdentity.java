@@ -45,6 +45,20 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
         return run == null ? 0 : Long.parseLong(run);
     }
 
+    /**
+     * See {@link io.nemcon.agent.ServerQuestion#ask}. A physical copy keeps everything but the time of its start.
+     * YugabyteDB and CockroachDB accept writes on each of their servers.
+     */
+    static String primaryServerOf(Answers server) throws SQLException {
+        String id = PostgresFunctions.ifAvailable(
+                server,
+                "select 'the server on port ' || pg_catalog.current_setting('port') || ' that was started at '"
+                        + " || pg_catalog.to_char(pg_catalog.pg_postmaster_start_time() at time zone 'UTC',"
+                        + " 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"') where not pg_catalog.pg_is_in_recovery()"
+                        + " and pg_catalog.version() like 'PostgreSQL %' and pg_catalog.version() not like '%-YB-%'");
+        return Objects.requireNonNullElse(id, "");
+    }
+
     static @Nullable PostgresIdentity parse(String message) {
         Matcher matcher = WORDS.matcher(message);
         return matcher.matches()

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.failover.PrimaryServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -195,6 +196,16 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     @Override
     public @Nullable NumberedPlace place() throws ResourceUnreachableException {
         return configured.place();
+    }
+
+    @Override
+    public boolean tellsServer() {
+        return true;
+    }
+
+    @Override
+    public String server() throws ResourceUnreachableException {
+        return configured.withConnection(PrimaryServer::of);
     }
 
     @Override

@@ -1,0 +1,63 @@
+package io.nemcon.xa.mariadb;
+
+import io.nemcon.agent.ServerQuestion;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Identifies a MariaDB or MySQL server that is the only primary of its databases. */
+final class InnoDbPrimary {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InnoDbPrimary.class);
+
+    /** Finds a row on a member of a Galera cluster, of a replication group with several primaries, or of NDB Cluster. */
+    private static final String SEVERAL_PRIMARIES = "SHOW GLOBAL VARIABLES WHERE Variable_name = 'ndb_version'"
+            + " OR Variable_name = 'wsrep_provider' AND Value NOT IN ('', 'none')"
+            + " OR Variable_name = 'group_replication_single_primary_mode' AND Value = 'OFF'";
+
+    /** Distributed databases that speak MySQL's protocol, and whose answers may come from any of their servers. */
+    private static final Pattern DISTRIBUTED = Pattern.compile("TiDB|Vitess|OceanBase", Pattern.CASE_INSENSITIVE);
+
+    /** The class of SQLSTATEs for statements that the server does not understand or permit. */
+    private static final String SYNTAX_OR_ACCESS = "42";
+
+    /** Longer names are cut, so that the id stays within its limit. */
+    private static final int HOST_LENGTH_MAX = 120;
+
+    private InnoDbPrimary() {}
+
+    /** See {@link ServerQuestion#ask}. The server's UUID would not do, because a physical copy keeps it. */
+    static String of(Connection connection) throws SQLException {
+        if (DISTRIBUTED
+                        .matcher(connection.getMetaData().getDatabaseProductVersion())
+                        .find()
+                || ServerList.isReadOnly(connection)) {
+            return "";
+        }
+        try (Statement statement = connection.createStatement()) {
+            if (Queries.text(connection, SEVERAL_PRIMARIES) != null) {
+                return "";
+            }
+            try (ResultSet row = statement.executeQuery("SELECT LEFT(@@hostname, " + HOST_LENGTH_MAX + "), @@port, "
+                    + ConnectionOwners.serverStarted(connection))) {
+                row.next();
+                long started = row.getLong(3);
+                return started == 0
+                        ? ""
+                        : "the server " + row.getString(1) + ":" + row.getString(2) + " that was started at "
+                                + Instant.ofEpochSecond(started);
+            }
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).startsWith(SYNTAX_OR_ACCESS)) {
+                throw e;
+            }
+            LOG.debug("the server does not tell when it was started", e);
+            return "";
+        }
+    }
+}
