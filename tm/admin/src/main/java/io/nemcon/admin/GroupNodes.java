@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -151,7 +152,7 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
                         .orElse(null);
     }
 
-    /** Applies the rules for nodes. A node that the leader does not list is no concern of this group. */
+    /** Applies the rules for nodes. A node that the leader does not list matters only if it is of another group. */
     List<Problem> problems() {
         Members seen = seenByLeader();
         List<NodeRules.Node> nodes = new ArrayList<>();
@@ -169,7 +170,10 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
                         behind == null ? 0 : behind));
             }
         }
-        List<Problem> found = new ArrayList<>(PeerRules.of(reportingNodes(), hasLeader()));
+        List<PeerRules.Node> reporting = reportingNodes(row -> members == null || memberOf(row) != null);
+        List<Problem> found = new ArrayList<>(PeerRules.twoGroups(reportingNodes(row -> true), otherLeaders())
+                .map(List::of)
+                .orElseGet(() -> PeerRules.of(reporting, hasLeader())));
         found.addAll(NodeRules.of(nodes, hasLeader(), seen != null && seen.spare() <= 0));
         found.addAll(BudgetRules.of(nodes));
         for (NodeRules.Node node : nodes) {
@@ -177,16 +181,30 @@ public record GroupNodes(List<Row> rows, @Nullable MemberList members, Map<WireE
                 found.add(CertificateRules.ofRefused(node.address(), node.error()));
             }
         }
-        return PeerRules.withoutEffects(found, reportingNodes());
+        return PeerRules.withoutEffects(found, reporting);
     }
 
-    private List<PeerRules.Node> reportingNodes() {
+    /** Compares the addresses that the nodes give themselves, because they may have been asked at other ones. */
+    private List<String> otherLeaders() {
+        MemberList list = members;
+        return list == null
+                ? List.of()
+                : rows.stream()
+                        .flatMap(row -> Stream.ofNullable(row.status()))
+                        .filter(status -> status.role() == Role.LEADER)
+                        .map(NodeStatus::leader)
+                        .filter(leader -> list.members().stream()
+                                .noneMatch(member -> member.node().toString().equalsIgnoreCase(leader)))
+                        .toList();
+    }
+
+    private List<PeerRules.Node> reportingNodes(Predicate<Row> wanted) {
         List<PeerRules.Node> nodes = new ArrayList<>();
         for (Row row : rows) {
             PeerReport report = reports.get(row.node());
             NodeStatus.Machine machine =
                     row.status() == null ? null : row.status().machine();
-            if (report != null && machine != null && (members == null || memberOf(row) != null)) {
+            if (report != null && machine != null && wanted.test(row)) {
                 nodes.add(new PeerRules.Node(row.node().toString(), report, machine.upMs()));
             }
         }

@@ -79,6 +79,9 @@ public abstract class InProcessGroup<M extends InProcessGroup.Node> implements A
                     "group.observers=" + group.nodeAddresses(group.voters, group.members.size()),
                     "data.folder=" + folder(),
                     "http.listen=off"));
+            if (group.members.size() == 1) {
+                all.add("group.foundingTimeout=0s");
+            }
             all.addAll(portSettings());
             all.addAll(group.settings);
             return NodeConfig.read(null, Map.of(), all);

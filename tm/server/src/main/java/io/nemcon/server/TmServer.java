@@ -79,12 +79,12 @@ public final class TmServer implements AutoCloseable {
 
     private final NodeConfig config;
     private final WireClient toPeers;
+    private final RaftLog log;
     private final TreeService tree;
     private final LedgerNode node;
     private final ServiceMirror mirror;
     private final GroupMembers members;
     private final SmallestHeap heaps;
-    private final Supplier<List<RaftMembers.Member>> membersIfLeading;
     private volatile BooleanSupplier zooKeeperPortNearlyFull = () -> false;
     private final NodeMachine machine;
     private final LedgerService ledgerService;
@@ -145,7 +145,7 @@ public final class TmServer implements AutoCloseable {
         this.toPeers = WirePeerLinks.newClient("node " + config.name(), config.security());
         WirePeerLinks links = new WirePeerLinks(toPeers);
         RaftTransport transport = new RaftTransport(host, measured.of(links), versions.newest());
-        RaftLog log = measured.log(raftConfig(config), transport);
+        this.log = measured.log(raftConfig(config), transport);
         log.failure().thenAccept(stopped::completeExceptionally);
         this.tree = new TreeService(Host.real(), treeConfig(config, transport), log, this::ledgerNode);
         this.node = new LedgerNode(
@@ -164,14 +164,12 @@ public final class TmServer implements AutoCloseable {
                 config.electionTimeout(),
                 node::ledgerVersion,
                 node.channel("operators of " + config.name())::propose);
-        this.membersIfLeading =
-                () -> log.state().role() == Role.LEADER ? log.members().list() : List.of();
         this.heaps = new SmallestHeap(
                 Host.real(),
                 config.address(),
                 Runtime.getRuntime().maxMemory(),
                 node.budget(),
-                membersIfLeading,
+                this::membersIfLeading,
                 links);
         this.machine = new NodeMachine(host, config.folder());
         this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
@@ -238,7 +236,7 @@ public final class TmServer implements AutoCloseable {
 
     /** Returns the members of the group while this node leads, and none otherwise. Not part of the API. */
     public List<RaftMembers.Member> membersIfLeading() {
-        return membersIfLeading.get();
+        return log.state().role() == Role.LEADER ? log.members().list() : List.of();
     }
 
     /** Sets what describes the instances of another protocol to operators. Not part of the API. */
@@ -300,7 +298,8 @@ public final class TmServer implements AutoCloseable {
     /**
      * Starts the node. Listens when the log has been read: whoever can connect, as a readiness probe does, finds a node
      * that works. An occupied port leaves nothing behind. If another thread closes the node meanwhile, returns without
-     * having started it.
+     * having started it. A single node with an empty folder returns a few seconds after it has begun to listen, because
+     * it first waits for the members of a group that may have grown from it.
      *
      * @throws WireException if it can't listen
      * @throws LogException if its folder can't be used
@@ -312,6 +311,7 @@ public final class TmServer implements AutoCloseable {
             ledgerService.open();
             wire.start();
             heaps.start();
+            log.awaitFoundingAlone();
             started = true;
         } catch (LogException | RuntimeException failed) {
             if (closed) {

@@ -30,21 +30,36 @@ public final class PeerRules {
 
     private PeerRules() {}
 
+    /**
+     * Returns the problem that the nodes are not all of one group.
+     *
+     * @param nodes all that have answered, also those that the leader does not list
+     * @param otherLeaders the nodes that lead, although the leader does not list them
+     */
+    public static Optional<Problem> twoGroups(List<Node> nodes, List<String> otherLeaders) {
+        List<String> strangers = strangers(nodes);
+        if (strangers.isEmpty() && otherLeaders.isEmpty()) {
+            return Optional.empty();
+        }
+        String evidence = strangers.isEmpty()
+                ? "Another group is led by " + Phrases.some(otherLeaders) + "."
+                : "They disagree with " + Phrases.some(strangers) + " about the group's id.";
+        return Optional.of(problem(
+                Rule.TWO_GROUPS,
+                "",
+                "The nodes belong to more than one group",
+                evidence + " Each group has its own decisions and locks, so two processes can hold the same lock."
+                        + groupsOf(nodes)
+                        + " The newer group is that of the nodes that were started with empty folders, and usually"
+                        + " has the shorter log.",
+                "Stop the nodes of the newer group. If the older one has a leader, start them with empty folders and"
+                        + " group.founding=manual, and run 'nemcon member replace' for each. Otherwise rebuild the"
+                        + " group from a node of the older one"));
+    }
+
+    /** Returns the problems among the members of one group. */
     public static List<Problem> of(List<Node> nodes, boolean hasLeader) {
         List<Problem> found = new ArrayList<>();
-        List<String> strangers = strangers(nodes);
-        if (!strangers.isEmpty()) {
-            found.add(problem(
-                    Rule.TWO_GROUPS,
-                    "",
-                    "The nodes belong to more than one group",
-                    "They disagree with " + Phrases.some(strangers) + " about the group's id. Each group has its own"
-                            + " decisions and locks, so two processes can hold the same lock." + groupsOf(nodes)
-                            + " The newer group is that of the nodes that were started with empty folders, and usually"
-                            + " has the shorter log.",
-                    "Stop the nodes of the newer group, and rebuild the group from a node of the older one"));
-            return found;
-        }
         if (!hasLeader && !nodes.isEmpty() && nodes.stream().allMatch(PeerRules::waitsForAnOperator)) {
             found.add(problem(
                     Rule.NOT_FOUNDED,
@@ -57,6 +72,9 @@ public final class PeerRules {
         for (Node node : nodes) {
             if (hasLostItsDisk(node, nodes, hasLeader)) {
                 found.add(diskLost(node.address, hasLeader, nodes));
+            }
+            if (node.report.mayFoundAgain()) {
+                found.add(foundingUnsafe(node.address));
             }
             partitions(node, nodes, found);
         }
@@ -153,6 +171,16 @@ public final class PeerRules {
                                         .map(node -> "the data folder of " + node)
                                         .orElse("one of the folders")
                                 + " with 'nemcon server --restore-from FOLDER'");
+    }
+
+    private static Problem foundingUnsafe(String address) {
+        return problem(
+                Rule.FOUNDING_UNSAFE,
+                address,
+                "Node " + address + " is still configured as a group of its own",
+                "If it loses its data folder, and the other nodes do not reach it as it starts, it founds a second"
+                        + " group.",
+                "Set group.founding=manual on that node, and restart it");
     }
 
     /** Returns the node with the most recent log (Raft 5.4.1). A node that has no leader applies none of it. */

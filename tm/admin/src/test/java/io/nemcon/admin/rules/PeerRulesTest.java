@@ -8,6 +8,7 @@ import io.nemcon.server.peer.Founding;
 import io.nemcon.server.peer.PeerReport;
 import io.nemcon.server.peer.PeerReport.Kind;
 import io.nemcon.server.peer.PeerReport.PeerFault;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class PeerRulesTest {
     private static final long LONG = PeerRules.CONNECT_MS;
 
     private static PeerRules.Node node(String address, long upMs, PeerFault... faults) {
-        PeerReport report = new PeerReport(7, Founding.DONE, false, List.of(faults), List.of(), 1, 1);
+        PeerReport report = new PeerReport(7, Founding.DONE, false, List.of(faults), List.of(), 1, 1, false);
         return new PeerRules.Node(address, PeerReport.fromBytes(report.toBytes()), upMs);
     }
 
@@ -44,8 +45,8 @@ class PeerRulesTest {
 
     @Test
     void anEmptyNodeThatNobodyHasMetIsAProblemOnlyWithoutALeader() {
-        PeerRules.Node empty =
-                new PeerRules.Node("tm2", new PeerReport(0, Founding.EMPTY, false, List.of(), List.of(), 0, 0), LONG);
+        PeerRules.Node empty = new PeerRules.Node(
+                "tm2", new PeerReport(0, Founding.EMPTY, false, List.of(), List.of(), 0, 0, false), LONG);
 
         assertThat(rules(true, node("tm1", LONG), empty)).isEmpty();
         assertThat(rules(false, node("tm1", LONG), empty)).containsExactly(Rule.DISK_LOST);
@@ -53,10 +54,31 @@ class PeerRulesTest {
 
     @Test
     void nodesWithDifferentIdsAreTwoGroupsEvenIfTheyHaveNotMet() {
-        PeerRules.Node other =
-                new PeerRules.Node("tm2", new PeerReport(8, Founding.DONE, false, List.of(), List.of(), 0, 0), LONG);
+        PeerRules.Node other = new PeerRules.Node(
+                "tm2", new PeerReport(8, Founding.DONE, false, List.of(), List.of(), 0, 0, false), LONG);
 
-        assertThat(rules(true, node("tm1", LONG), other)).containsExactly(Rule.TWO_GROUPS);
+        assertThat(PeerRules.twoGroups(List.of(node("tm1", LONG), other), List.of()))
+                .map(Problem::rule)
+                .contains(Rule.TWO_GROUPS);
+    }
+
+    @Test
+    void aLeaderThatIsNoMemberLeadsAnotherGroupEvenWithTheSameId() {
+        List<PeerRules.Node> nodes = List.of(node("tm1", LONG), node("tm2", LONG));
+
+        assertThat(PeerRules.twoGroups(nodes, List.of())).isEmpty();
+        assertThat(PeerRules.twoGroups(nodes, List.of("tm2")).orElseThrow().detail())
+                .startsWith("Another group is led by tm2.");
+    }
+
+    @Test
+    void theReportOfAnEarlierReleaseSaysNothingAboutFoundingAgain() {
+        byte[] bytes = new PeerReport(7, Founding.DONE, false, List.of(), List.of(), 1, 1, true).toBytes();
+
+        assertThat(rules(true, new PeerRules.Node("tm1", PeerReport.fromBytes(bytes), LONG)))
+                .containsExactly(Rule.FOUNDING_UNSAFE);
+        assertThat(PeerReport.fromBytes(Arrays.copyOf(bytes, bytes.length - 1)).mayFoundAgain())
+                .isFalse();
     }
 
     @Test
@@ -72,7 +94,7 @@ class PeerRulesTest {
     }
 
     private static PeerRules.Node withLog(String address, Founding founding, long term, long index) {
-        PeerReport report = new PeerReport(7, founding, false, List.of(), List.of(), term, index);
+        PeerReport report = new PeerReport(7, founding, false, List.of(), List.of(), term, index, false);
         return new PeerRules.Node(address, PeerReport.fromBytes(report.toBytes()), LONG);
     }
 

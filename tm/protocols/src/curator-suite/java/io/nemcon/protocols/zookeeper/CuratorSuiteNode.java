@@ -46,6 +46,7 @@ public final class CuratorSuiteNode implements AutoCloseable {
                 "node.listen=" + address,
                 "group.nodes=" + (standalone ? address : String.join(",", members)),
                 "data.folder=" + Path.of(zooKeeper.getProperty("dataDir"), "nemcon"),
+                "group.foundingTimeout=" + (standalone ? "0s" : "30s"),
                 "http.listen=off",
                 "zookeeper.listen=127.0.0.1:" + clientPort,
                 "zookeeper.minSessionTimeout=" + zooKeeper.getProperty("minSessionTimeout") + "ms",
@@ -65,8 +66,8 @@ public final class CuratorSuiteNode implements AutoCloseable {
         if (standalone) {
             Ensemble.soon()
                     .dontCatchUncaughtExceptions()
-                    .until(() -> node.tree().isAvailable()
-                            && node.tree().ledgerVersion() >= LedgerVersions.WITH_SUPERUSER);
+                    .until(() ->
+                            node.tree().isAvailable() && node.tree().ledgerVersion() >= LedgerVersions.WITH_SUPERUSER);
         }
         port = new ZooKeeperPort(config.zooKeeper(), null, node);
         port.start();

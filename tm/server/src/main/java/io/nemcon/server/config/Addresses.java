@@ -45,6 +45,11 @@ final class Addresses {
                 : "";
     }
 
+    /** Whether this is {@code localhost} or a literal loopback address. No name is looked up. */
+    static boolean isLoopback(WireEndpoint address) {
+        return address.host().equalsIgnoreCase(LOCALHOST) || is(address.host(), InetAddress::isLoopbackAddress);
+    }
+
     private static boolean isIpv6(String host) {
         return host.indexOf(':') >= 0;
     }

@@ -14,11 +14,13 @@ public record FoundingConfig(boolean manual, Duration peerTimeout) {
 
     public static final FoundingConfig DEFAULT = new FoundingConfig(false, Duration.ofSeconds(30));
 
-    static FoundingConfig read(ConfigValues values, ConfigReader read) {
+    /** @param forTrial whether the node names no group and no other machine can reach it, so that it need not wait */
+    static FoundingConfig read(ConfigValues values, ConfigReader read, boolean forTrial) {
         String mode = read.text(ConfigKey.GROUP_FOUNDING, "automatic");
         if (!mode.equalsIgnoreCase("automatic") && !mode.equalsIgnoreCase("manual")) {
             values.fault(ConfigKey.GROUP_FOUNDING, "use automatic or manual");
         }
-        return new FoundingConfig(mode.equalsIgnoreCase("manual"), read.duration(ConfigKey.GROUP_FOUNDING_TIMEOUT));
+        Duration timeout = read.duration(ConfigKey.GROUP_FOUNDING_TIMEOUT);
+        return new FoundingConfig(mode.equalsIgnoreCase("manual"), forTrial ? Duration.ZERO : timeout);
     }
 }

@@ -263,6 +263,7 @@ public record NodeConfig(
             List<WireEndpoint> voters = read.endpoints(ConfigKey.GROUP_NODES);
             List<WireEndpoint> observers = read.endpoints(ConfigKey.GROUP_OBSERVERS);
             boolean joins = read.flag(ConfigKey.GROUP_JOIN);
+            boolean forTrial = voters.isEmpty() && observers.isEmpty() && Addresses.isLoopback(address);
             if (joins) {
                 checkJoining(address, voters, observers);
             } else {
@@ -295,7 +296,7 @@ public record NodeConfig(
                     ZooKeeperConfig.read(values, read, security),
                     DiscoveryConfig.read(values, read, security),
                     read.number(ConfigKey.NODE_CONNECTIONS_MAX, CONNECTIONS_LEAST, CONNECTIONS_MOST),
-                    FoundingConfig.read(values, read),
+                    FoundingConfig.read(values, read, forTrial),
                     values.describe());
             checkPorts(config);
             values.check();

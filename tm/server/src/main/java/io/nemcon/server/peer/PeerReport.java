@@ -15,6 +15,7 @@ import java.util.List;
  * @param forwardedClients some clients that have been reaching the leader through it for a while
  * @param lastTerm the term of the last entry in its log; 0 if there is none
  * @param lastIndex the index of that entry
+ * @param mayFoundAgain whether its group has other members, but it would found a group alone with an empty folder
  */
 public record PeerReport(
         long group,
@@ -23,7 +24,8 @@ public record PeerReport(
         List<PeerFault> faults,
         List<String> forwardedClients,
         long lastTerm,
-        long lastIndex) {
+        long lastIndex,
+        boolean mayFoundAgain) {
 
     /** The service that answers with a report. Nodes of earlier releases do not have it. */
     public static final int SERVICE = 1003;
@@ -53,7 +55,7 @@ public record PeerReport(
     }
 
     public PeerReport withForwardedClients(List<String> clients) {
-        return new PeerReport(group, founding, manual, faults, clients, lastTerm, lastIndex);
+        return new PeerReport(group, founding, manual, faults, clients, lastTerm, lastIndex, mayFoundAgain);
     }
 
     public byte[] toBytes() {
@@ -66,7 +68,10 @@ public record PeerReport(
         }
         out.writeVar(forwardedClients.size());
         forwardedClients.forEach(out::writeString);
-        return out.writeVar(lastTerm).writeVar(lastIndex).toByteArray();
+        return out.writeVar(lastTerm)
+                .writeVar(lastIndex)
+                .writeBoolean(mayFoundAgain)
+                .toByteArray();
     }
 
     /** Ignores what a later release adds at the end. */
@@ -83,6 +88,14 @@ public record PeerReport(
         for (int left = in.readCount(ROWS_MAX); left > 0; left--) {
             clients.add(in.readString());
         }
-        return new PeerReport(group, founding, manual, faults, clients, in.readVar(), in.readVar());
+        return new PeerReport(
+                group,
+                founding,
+                manual,
+                faults,
+                clients,
+                in.readVar(),
+                in.readVar(),
+                in.remaining() > 0 && in.readBoolean());
     }
 }

@@ -102,7 +102,7 @@ final class Engine {
         RaftTimings timings = config.timings();
         NodeOptions options = new TransportOptions(transport);
         options.setFsm(fsm);
-        options.setInitialConf(Founder.foundsAtOnce(config) ? founders() : new Configuration());
+        options.setInitialConf(Founder.foundsAtOnce(config, folder.identity()) ? founders() : new Configuration());
         options.setLogUri(folder.log().toString());
         options.setRaftMetaUri(folder.vote().toString());
         options.setSnapshotUri(folder.snapshots().toString());

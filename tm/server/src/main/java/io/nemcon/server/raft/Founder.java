@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -23,6 +25,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A node that has heard from a peer that the group exists records that in its folder. It then founds a group only at
  * an operator's request, and only if all voters answer that their logs are empty too.
+ *
+ * <p>The only voter of a configuration has nobody to ask, but its group may have grown. Members that were added later
+ * keep connecting to its address, so it listens for their greetings before it founds a group.
  */
 final class Founder implements GroupIdentity {
 
@@ -31,10 +36,16 @@ final class Founder implements GroupIdentity {
     /** An observer may be the last node that knows the group, but a group is often started without its observers. */
     private static final Duration OBSERVER_TIMEOUT = Duration.ofSeconds(3);
 
+    /** Several times the longest pause between a peer's attempts to connect, which leaves time for the handshake. */
+    static final Duration GREETING_TIMEOUT = Duration.ofSeconds(3);
+
     /** Answers older than this count as none. Peers are greeted several times a second until the group is founded. */
     private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(3);
 
     private record PeerState(Founding founding, long atNanos) {}
+
+    /** A greeting from a peer that has known this node with another data folder. */
+    private record FormerPeer(String name, long atNanos) {}
 
     private final RaftLogConfig config;
     private final DataFolder folder;
@@ -45,10 +56,11 @@ final class Founder implements GroupIdentity {
     private final Map<WireEndpoint, PeerState> peers = new ConcurrentHashMap<>();
 
     /** WAITING, AUTOMATIC or REQUESTED. */
-    private volatile Founding state = Founding.WAITING;
+    private volatile Founding state;
 
     private volatile boolean groupExists;
-    private volatile boolean knownWithAnotherFolder;
+    private volatile @Nullable FormerPeer formerPeer;
+    private volatile OptionalLong listeningSinceNanos = OptionalLong.empty();
     private volatile boolean hasCommitted;
     private volatile boolean hadEntries;
     private volatile boolean started;
@@ -64,13 +76,41 @@ final class Founder implements GroupIdentity {
         this.startedNanos = clock.getAsLong();
         this.groupExists = folder.identity().groupExists() || GroupRestore.isRestored(config);
         this.hasCommitted = folder.identity().begun();
+        this.state = foundsAtOnce(config, folder.identity()) ? Founding.AUTOMATIC : Founding.WAITING;
     }
 
-    /** Whether the node founds its group as it starts, because it has nobody to ask or to wait for. */
-    static boolean foundsAtOnce(RaftLogConfig config) {
-        return config.voters().equals(List.of(config.self()))
+    /** Whether the node founds its group as it starts, because it has nobody to ask and is told not to wait. */
+    static boolean foundsAtOnce(RaftLogConfig config, NodeIdentity identity) {
+        return foundsAlone(config) && config.foundingConfig().peerTimeout().isZero() && !identity.groupExists();
+    }
+
+    /** Whether the node, with an empty folder, founds a group without asking a peer or an operator. */
+    static boolean foundsAlone(RaftLogConfig config) {
+        return isOnlyVoter(config)
                 && config.observers().isEmpty()
-                && !config.foundingConfig().manual();
+                && !config.foundingConfig().manual()
+                && !GroupRestore.isRestored(config);
+    }
+
+    private static boolean isOnlyVoter(RaftLogConfig config) {
+        return config.voters().equals(List.of(config.self()));
+    }
+
+    /** Called when peers can connect to this node. */
+    void onListening() {
+        listeningSinceNanos = OptionalLong.of(clock.getAsLong());
+    }
+
+    /** Whether this node is about to found a group by itself, or has begun to. */
+    boolean isFoundingAlone() {
+        return foundsAlone(config) && !config.foundingConfig().peerTimeout().isZero() && !groupExists && groupId() == 0;
+    }
+
+    /** Returns the name of a peer that has just greeted this node, and that knew it with another data folder. */
+    Optional<String> formerPeer() {
+        return Optional.ofNullable(formerPeer)
+                .filter(peer -> clock.getAsLong() - peer.atNanos < ANSWER_LIFETIME.toNanos())
+                .map(FormerPeer::name);
     }
 
     @Override
@@ -108,8 +148,8 @@ final class Founder implements GroupIdentity {
     }
 
     @Override
-    public void knownWithAnotherFolder() {
-        knownWithAnotherFolder = true;
+    public void knownWithAnotherFolder(String peer) {
+        formerPeer = new FormerPeer(peer, clock.getAsLong());
     }
 
     private void setGroupExists(boolean exists) {
@@ -145,6 +185,9 @@ final class Founder implements GroupIdentity {
     }
 
     private void foundIfDue() {
+        if (state == Founding.WAITING && !groupExists && hasGrown()) {
+            setGroupExists(true);
+        }
         Founding now = founding();
         if (now == Founding.AUTOMATIC || now == Founding.REQUESTED) {
             return;
@@ -162,16 +205,30 @@ final class Founder implements GroupIdentity {
         }
     }
 
+    /** Whether the only voter of this configuration has heard from members that were added later. */
+    private boolean hasGrown() {
+        return isOnlyVoter(config) && (formerPeer().isPresent() || engine.node().getLeaderId() != null);
+    }
+
+    private boolean hasListenedForPeers(Duration timeout) {
+        OptionalLong since = listeningSinceNanos;
+        return since.isPresent()
+                && clock.getAsLong() - since.getAsLong() >= Math.min(GREETING_TIMEOUT.toNanos(), timeout.toNanos());
+    }
+
     private boolean hasWaitedForPeers() {
         Duration waited = Duration.ofNanos(clock.getAsLong() - startedNanos);
         Duration timeout = config.foundingConfig().peerTimeout();
+        if (foundsAlone(config)) {
+            return hasListenedForPeers(timeout);
+        }
         List<WireEndpoint> silent = silent(config.voters());
         if (silent.isEmpty()) {
             return silent(config.observers()).isEmpty()
                     || waited.compareTo(OBSERVER_TIMEOUT) >= 0
                     || waited.compareTo(timeout) >= 0;
         }
-        if (knownWithAnotherFolder) {
+        if (formerPeer != null) {
             logOnce("a peer has known this node with another data folder, so this node founds no group while " + silent
                     + " may know the existing one");
             return false;
@@ -209,6 +266,11 @@ final class Founder implements GroupIdentity {
         }
         if (anyPeerIs(Founding.DONE)) {
             return "another node has the log of an existing group; 'nemcon status' says what to do";
+        }
+        Optional<String> former = formerPeer();
+        if (isOnlyVoter(config) && former.isPresent()) {
+            return former.get() + " has known this node with another data folder, so its group exists: run 'nemcon"
+                    + " member replace " + config.self() + "' in that group, or stop all its nodes to discard it";
         }
         List<WireEndpoint> silent = silent(config.voters());
         return silent.isEmpty()

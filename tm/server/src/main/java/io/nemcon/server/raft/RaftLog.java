@@ -48,6 +48,8 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
+    private static final Duration FOUNDING_ALONE_TIMEOUT = Founder.GREETING_TIMEOUT.plusSeconds(5);
+    private static final long FOUNDING_CHECK_MILLIS = 10;
 
     private final Host host;
     private final RaftLogConfig config;
@@ -223,6 +225,23 @@ public final class RaftLog implements ReplicatedLog {
     /** Sets the source of the group's id, which returns 0 until that is known. Called before the start. */
     public void groupIdFrom(LongSupplier source) {
         groupId = source;
+    }
+
+    /**
+     * Called when peers can connect. A single node with an empty folder then listens for members of a former group, and
+     * this returns when one has greeted it, when it has founded a group, or after a bounded time.
+     */
+    public void awaitFoundingAlone() {
+        Founder founder = requireRunning().founder;
+        founder.onListening();
+        long deadlineNs = System.nanoTime() + FOUNDING_ALONE_TIMEOUT.toNanos();
+        try {
+            while (founder.isFoundingAlone() && !closed && !failure.isDone() && System.nanoTime() - deadlineNs < 0) {
+                Thread.sleep(FOUNDING_CHECK_MILLIS);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns what this node knows of its group and its peers. May wait for JRaft's locks. */

@@ -4,6 +4,7 @@ import io.nemcon.server.config.FoundingConfig;
 import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.wire.WireEndpoint;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +56,7 @@ public record RaftLogConfig(
         }
     }
 
-    /** Returns a configuration with the standard timings, snapshots and limits. */
+    /** Returns a configuration with the standard timings, snapshots and limits. A single node waits for no peer. */
     public static RaftLogConfig of(
             String group, WireEndpoint self, List<WireEndpoint> voters, List<WireEndpoint> observers, Path folder) {
         return new RaftLogConfig(
@@ -67,7 +68,9 @@ public record RaftLogConfig(
                 RaftTimings.standard(),
                 SnapshotPolicy.standard(),
                 RaftLimits.standard(),
-                FoundingConfig.DEFAULT);
+                voters.size() + observers.size() == 1
+                        ? new FoundingConfig(false, Duration.ZERO)
+                        : FoundingConfig.DEFAULT);
     }
 
     public RaftLogConfig with(RaftTimings other) {

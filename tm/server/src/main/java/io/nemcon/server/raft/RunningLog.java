@@ -165,15 +165,21 @@ final class RunningLog {
         List<WireEndpoint> members = new ArrayList<>(known.isEmpty() ? config.voters() : endpoints(known.listPeers()));
         members.addAll(known.isEmpty() ? config.observers() : endpoints(known.listLearners()));
         members.remove(config.self());
+        List<PeerReport.PeerFault> faults = new ArrayList<>(transport.faultsOf(members));
+        if (members.isEmpty() && founder.groupId() != 0) { // whoever greets a single node is not of its group
+            founder.formerPeer()
+                    .ifPresent(peer -> faults.add(new PeerReport.PeerFault(peer, PeerReport.Kind.OTHER_GROUP, 0)));
+        }
         Reached.Place end = reached.end();
         return new PeerReport(
                 founder.groupId(),
                 founder.founding(),
                 config.foundingConfig().manual(),
-                transport.faultsOf(members),
+                faults,
                 List.of(),
                 end.term(),
-                end.index());
+                end.index(),
+                !members.isEmpty() && Founder.foundsAlone(config));
     }
 
     /** Does the periodic work. An exception must not escape, because it would cancel all later rounds. */

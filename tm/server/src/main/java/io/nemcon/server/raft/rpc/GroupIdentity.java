@@ -22,6 +22,6 @@ public interface GroupIdentity {
      */
     void peerAnswered(WireEndpoint peer, @Nullable Founding founding);
 
-    /** A peer has known this node with another data folder. */
-    void knownWithAnotherFolder();
+    /** Called with each greeting of a peer that has known this node with another data folder. Must not block. */
+    void knownWithAnotherFolder(String peer);
 }

@@ -147,16 +147,22 @@ final class RaftReceiver {
             call.fail(WireStatus.REFUSED, "this node belongs to group " + group + ", not to " + greeting.group(), "");
             return;
         }
-        if (greeting.expectedIncarnation() != 0 && greeting.expectedIncarnation() != incarnation && !complained) {
-            complained = true;
-            identity.knownWithAnotherFolder();
-            LOG.error(
-                    "{} remembers this node with a different data folder, so this node's vote does not count; 'nemcon"
-                            + " status' says what to do",
-                    call.peer().name());
+        if (greeting.expectedIncarnation() != 0 && greeting.expectedIncarnation() != incarnation) {
+            identity.knownWithAnotherFolder(call.peer().name());
+            complainOnce(call.peer());
         }
         call.peer().prefer();
         call.reply(new Greeting.Answer(incarnation, ledgerVersion, identity.groupId(), identity.founding()).toBytes());
+    }
+
+    private void complainOnce(WirePeer peer) {
+        if (!complained) {
+            complained = true;
+            LOG.error(
+                    "{} remembers this node with a different data folder, so this node's vote does not count; 'nemcon"
+                            + " status' says what to do",
+                    peer.name());
+        }
     }
 
     @SuppressWarnings("unchecked") // each processor is filed under the method whose requests it takes

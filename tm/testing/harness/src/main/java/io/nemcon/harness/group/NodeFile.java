@@ -27,6 +27,9 @@ public final class NodeFile {
                 "node.listen=" + listen,
                 "group.nodes=" + WireEndpoints.join(voters),
                 "data.folder=" + folder.resolve(name).toString().replace("\\", "\\\\")));
+        if (voters.size() == 1) {
+            lines.add("group.foundingTimeout=0s"); // no former group has to be waited for
+        }
         lines.addAll(List.of(settings));
         return Files.write(folder.resolve(name + ".properties"), lines);
     }

@@ -43,6 +43,7 @@ class GroupIdentityIT extends EndToEnd {
 
     private static final String MANUAL = "group.founding=manual";
     private static final String NO_WAIT = "group.foundingTimeout=1ms";
+    private static final String AT_ONCE = "group.foundingTimeout=0s";
 
     private ProxiedNodes nodes;
 
@@ -219,9 +220,70 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(nodes.node(2).state().leader()).isEmpty();
     }
 
+    /** Starts node 0 as a group of its own, and adds the other two as voters. Returns the setting of node 0. */
+    private String growFromOneNode() throws Exception {
+        createNodes(3);
+        String alone = "group.nodes=" + nodes.address(0);
+        nodes.start(0, alone, AT_ONCE);
+        for (int node : List.of(1, 2)) {
+            nodes.start(node, alone, "group.join=true");
+            operator().expect(0, "member", "add", nodes.address(node));
+            operator().expect(0, "member", "promote", nodes.address(node));
+        }
+        nodes.awaitLeader();
+        return alone;
+    }
+
+    @Test
+    void theFirstNodeOfAGrownGroupFoundsNoSecondOneAfterItHasLostItsDisk() throws Exception {
+        String alone = growFromOneNode();
+        String first = nodes.address(0);
+        assertThat(status()).contains(first + " is still configured as a group of its own", "group.founding=manual");
+
+        nodes.loseDisk(0);
+        nodes.start(0, alone);
+
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace " + first));
+        assertThat(new NemconShell("--nodes", first, "--timeout", "1s").expect(1, "group", "found"))
+                .contains("has known this node with another data folder");
+        nodes.stop(0);
+        nodes.start(0, alone, AT_ONCE); // it remembers that the group exists
+        assertThat(nodes.node(0).state().term()).isZero();
+
+        nodes.stop(0);
+        nodes.start(0, alone, MANUAL);
+        operator().expect(0, "member", "replace", first);
+        eventually().untilAsserted(() -> operator().expect(0, "status", "--check"));
+    }
+
+    @Test
+    void aSecondGroupAtTheAddressOfTheFirstNodeIsAProblemWhicheverNodesAreAsked() throws Exception {
+        String alone = growFromOneNode();
+
+        nodes.loseDisk(0);
+        nodes.start(0, alone, AT_ONCE);
+
+        eventually().until(() -> nodes.node(0).ledgerNode().groupId() != 0);
+        for (String asked : List.of(nodes.addresses(), nodes.address(0), nodes.address(1))) {
+            NemconShell shell = new NemconShell("--nodes", asked, "--timeout", "3s");
+            eventually().untilAsserted(() -> assertThat(shell.expect(5, "status", "--check"))
+                    .contains("The nodes belong to more than one group"));
+        }
+    }
+
+    @Test
+    void aSingleNodeThatNobodyKnowsHasFoundedItsGroupWhenItHasStarted() throws Exception {
+        createNodes(1);
+
+        nodes.start(0, NO_WAIT);
+
+        assertThat(nodes.node(0).ledgerNode().groupId()).isNotZero();
+        assertThat(status()).contains("Nothing is wrong");
+    }
+
     /** Session ids are log indexes, and the commands that found a group are batched into a varying number of entries. */
     private void foundGroupWithLogOfFixedLength() throws Exception {
-        nodes.start(0);
+        nodes.start(0, AT_ONCE);
         LedgerNode node = nodes.node(0).ledgerNode();
         node.leading().get();
         try (GroupChannel channel = node.channel("test")) {
@@ -262,13 +324,13 @@ class GroupIdentityIT extends EndToEnd {
     @Test
     void aClientAloneInANewGroupDoesNotGetTheIdOfItsFormerSession() throws Exception {
         createNodes(1);
-        nodes.start(0);
+        nodes.start(0, AT_ONCE);
         nodes.awaitLeader();
         Nemcon shop = connect(nodes.addresses(), "shop");
         Gtrid before = TransactionCalls.newId(shop);
 
         nodes.loseDisk(0);
-        nodes.start(0);
+        nodes.start(0, AT_ONCE);
 
         eventually().until(() -> !TransactionCalls.newId(shop).group().equals(before.group()));
         assertThat(TransactionCalls.newId(shop).session()).isNotEqualTo(before.session());
@@ -278,7 +340,7 @@ class GroupIdentityIT extends EndToEnd {
     @Test
     void anAgentFollowsItsClientIntoANewGroupAndLeavesTheBranchesOfTheFormerOne() throws Exception {
         createNodes(1);
-        nodes.start(0);
+        nodes.start(0, AT_ONCE);
         nodes.awaitLeader();
         JdbcDataSource orders = new JdbcDataSource();
         orders.setURL("jdbc:h2:" + folder.resolve("orders"));
@@ -291,7 +353,7 @@ class GroupIdentityIT extends EndToEnd {
 
         nodes.loseDisk(0);
         XAResource database = prepare(orders, BranchId.of(former, resource.name(), 0));
-        nodes.start(0);
+        nodes.start(0, AT_ONCE);
         nodes.awaitLeader();
         try (Nemcon ended = Nemcon.open(NemconConfig.group(nodes.addresses()))) {
             prepare(orders, BranchId.of(TransactionCalls.newId(ended), resource.name(), 0));
