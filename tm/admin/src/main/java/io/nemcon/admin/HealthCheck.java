@@ -19,6 +19,7 @@ import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
 import io.nemcon.node.health.Area;
 import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
+import io.nemcon.node.health.Rule;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ public final class HealthCheck {
     private final long nowMs;
     private final List<Problem> found = new ArrayList<>();
     private final Map<Area, String> areas = new EnumMap<>(Area.class);
+    private final List<String> refusingWork = new ArrayList<>();
 
     /** The applications of unfinished transactions, by the transactions' ids. */
     private final Map<String, String> applications = new HashMap<>();
@@ -110,7 +112,10 @@ public final class HealthCheck {
     }
 
     private HealthReport report() {
-        return new HealthReport(found, areas);
+        found.stream()
+                .filter(problem -> problem.rule() == Rule.UNDO_LOG_DAMAGED)
+                .forEach(problem -> refusingWork.add(problem.database()));
+        return new HealthReport(found, areas, refusingWork);
     }
 
     /** The list begins with the oldest, so one page shows whether any is overdue. */
@@ -130,6 +135,9 @@ public final class HealthCheck {
                 open.stream().filter(wanted).toList(),
                 Advice::meaning,
                 incident -> applications.getOrDefault(Advice.tx(incident), "")));
+        open.stream()
+                .filter(wanted.and(IncidentRules::refusesWork))
+                .forEach(incident -> refusingWork.add(incident.resource().value()));
         areas.put(Area.INCIDENTS, open.size() + " open");
     }
 

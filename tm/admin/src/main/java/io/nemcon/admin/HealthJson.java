@@ -29,7 +29,10 @@ public final class HealthJson {
             List<GroupProblem> problems,
 
             @Doc("The areas that were checked. Without a leader, that is only the cluster.")
-            List<AreaHealth> areas) {
+            List<AreaHealth> areas,
+
+            @Doc("The databases that refuse new work, because they were restored or their undo log is damaged.")
+            List<String> refusingWork) {
 
         static GroupHealth of(HealthReport report) {
             List<Problem> all = report.problems();
@@ -42,7 +45,8 @@ public final class HealthJson {
                                     area.getKey(),
                                     worst(all.stream().filter(one -> one.rule().area() == area.getKey())),
                                     area.getValue()))
-                            .toList());
+                            .toList(),
+                    report.refusingWork());
         }
 
         private static @Nullable Severity worst(Stream<Problem> worstFirst) {

@@ -16,12 +16,18 @@ import java.util.stream.Stream;
  *
  * @param problems the worst first
  * @param areas those that were checked, each with a few words about its size
+ * @param refusingWork the databases in which applications cannot begin work, by name
  */
-public record HealthReport(List<Problem> problems, Map<Area, String> areas) {
+public record HealthReport(List<Problem> problems, Map<Area, String> areas, List<String> refusingWork) {
+
+    public HealthReport(List<Problem> problems, Map<Area, String> areas) {
+        this(problems, areas, List.of());
+    }
 
     public HealthReport {
         problems = problems.stream().sorted(Problem.WORST_FIRST).toList();
         areas = Collections.unmodifiableMap(new TreeMap<>(areas));
+        refusingWork = refusingWork.stream().distinct().sorted().toList();
     }
 
     /** Returns the report of a node that is still reading its log. */
@@ -35,7 +41,8 @@ public record HealthReport(List<Problem> problems, Map<Area, String> areas) {
         return new HealthReport(
                 Stream.concat(problems.stream(), more.stream().filter(one -> !problems.contains(one)))
                         .toList(),
-                areas);
+                areas,
+                refusingWork);
     }
 
     public boolean isHealthy() {

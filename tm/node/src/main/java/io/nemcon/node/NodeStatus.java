@@ -90,7 +90,8 @@ public record NodeStatus(
         TREE_FAILED,
         TREE_NEARLY_FULL,
         INSTANCES_SILENT,
-        ZOOKEEPER_PORT_NEARLY_FULL
+        ZOOKEEPER_PORT_NEARLY_FULL,
+        DISK_SLOW
     }
 
     public NodeStatus {

@@ -221,6 +221,9 @@ public final class TmServer implements AutoCloseable {
         if (instancesSilent.getAsBoolean()) {
             faults.add(NodeStatus.Fault.INSTANCES_SILENT);
         }
+        if (log.isDiskSlow()) {
+            faults.add(NodeStatus.Fault.DISK_SLOW);
+        }
         return faults;
     }
 

@@ -108,7 +108,12 @@ public final class DatabaseRules {
                         row.oldestDecidedMs(),
                         "Start the database, or repair the agent's connection to it");
             case UNDO_LOG_DAMAGED ->
-                problem(rule, "The undo log of " + name + " is damaged", detail, 0, "Repair the undo log");
+                problem(
+                        rule,
+                        "Database " + name + " refuses new work, because its undo log is damaged",
+                        detail,
+                        0,
+                        "Repair the undo log");
             case PREPARED_TOO_LONG ->
                 problem(
                         rule,

@@ -5,6 +5,7 @@ import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.Phrases;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
+import io.nemcon.node.log.Role;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,8 @@ public final class NodeRules {
                         "Free up disk space"));
             }
             if (machine != null) {
-                machine.faults().stream().sorted().forEach(fault -> found.add(problem(fault, node.address)));
+                boolean leads = node.status != null && node.status.role() == Role.LEADER;
+                machine.faults().stream().sorted().forEach(fault -> found.add(problem(fault, node.address, leads)));
                 found.addAll(CertificateRules.of(node.address, machine.certificates()));
             }
             if (node.behind > BEHIND_MAX) {
@@ -145,8 +147,19 @@ public final class NodeRules {
                         : "Check the network between the nodes");
     }
 
-    private static Problem problem(NodeStatus.Fault fault, String address) {
+    private static Problem problem(NodeStatus.Fault fault, String address, boolean leads) {
         return switch (fault) {
+            case DISK_SLOW ->
+                problem(
+                        Rule.DISK_SLOW,
+                        address,
+                        "The disk of " + (leads ? "the leader " : "") + address + " is slow",
+                        "Writes to its log have taken seconds within the last minute. "
+                                + (leads ? "Commits and locks may wait for them, and the" : "The")
+                                + " node stops if a write takes a minute.",
+                        leads
+                                ? "Check its disk, and run 'nemcon transfer-leader' if there is another voter"
+                                : "Check its disk, and what else uses it");
             case CREDENTIALS_REJECTED ->
                 problem(
                         Rule.CREDENTIALS_REJECTED,

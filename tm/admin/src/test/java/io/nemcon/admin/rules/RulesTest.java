@@ -190,6 +190,7 @@ class RulesTest {
                         Rule.TREE_NEARLY_FULL,
                         Rule.SERVICE_SUSPECT,
                         Rule.ZOOKEEPER_PORT_NEARLY_FULL,
+                        Rule.DISK_SLOW,
                         Rule.CERTIFICATE_EXPIRING,
                         Rule.CERTIFICATE_INVALID,
                         Rule.NODE_BEHIND);

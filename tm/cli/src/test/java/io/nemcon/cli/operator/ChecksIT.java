@@ -28,6 +28,7 @@ import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
+import io.nemcon.node.health.AgentRules;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
 import io.nemcon.node.recent.AgentReport;
@@ -124,6 +125,30 @@ class ChecksIT {
                 .contains(
                         "\"severity\":\"CRITICAL\",\"problemCount\":1,\"problems\":[{\"rule\":\"DATABASE_UNREACHABLE\"");
         assertThat(run("incident", "list", "--check")).isZero();
+    }
+
+    @Test
+    void aRestoredDatabaseRefusesWork() throws Exception {
+        agentReports();
+        run("status", "--output", "json");
+        assertThat(said).contains("\"refusingWork\":[]");
+
+        node.report(IncidentKind.RESOURCE_SET_BACK, "", "its log ends earlier");
+
+        assertThat(run("status", "--check")).isEqualTo(5);
+        assertThat(said).contains("CRITICAL    Database orders refuses new work", "restored to an earlier state");
+        run("status", "--output", "json");
+        assertThat(said).contains("\"refusingWork\":[\"orders\"]");
+    }
+
+    @Test
+    void aDatabaseWhoseUndoLogIsDamagedRefusesWork() throws Exception {
+        agentReports(AgentRules.faults(new AgentRules.Observation("", "", 0, 0, -1, -1, "", "", -1, "no trigger"))
+                .toArray(String[]::new));
+
+        run("status", "--output", "json");
+
+        assertThat(said).contains("Database orders refuses new work", "\"refusingWork\":[\"orders\"]");
     }
 
     @Test

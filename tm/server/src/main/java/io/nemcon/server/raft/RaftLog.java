@@ -222,6 +222,12 @@ public final class RaftLog implements ReplicatedLog {
         return present == null ? 0 : present.engine.node().getLastCommittedIndex();
     }
 
+    /** Whether writes to the log have lately been taking seconds. Does not block. */
+    public boolean isDiskSlow() {
+        RunningLog present = running;
+        return present != null && present.watchedWrites.isSlow();
+    }
+
     /** Sets the source of the group's id, which returns 0 until that is known. Called before the start. */
     public void groupIdFrom(LongSupplier source) {
         groupId = source;

@@ -68,6 +68,7 @@ final class RunningLog {
     private final RaftTransport transport;
     private final Watchdog watchdog;
     private final Activity writes = new Activity();
+    final Watchdog.Watched watchedWrites;
     private final Activity probes = new Activity();
 
     /** Completes with the cause of the first failure. */
@@ -98,6 +99,7 @@ final class RunningLog {
             throws LogException {
         this.transport = transport;
         this.watchdog = new Watchdog(checkInterval, this::fail);
+        this.watchedWrites = watchdog.watch("a write to the log in " + folder, writes::current);
         this.config = config;
         this.listener = listener;
         this.folder = folder;
@@ -228,7 +230,6 @@ final class RunningLog {
     /** Called once the start has succeeded. */
     void opened() {
         started = true;
-        watchdog.watch("a write to the log in " + folder, writes::current);
         watchdog.watch("a step of the apply thread", apply::currentStep);
         watchdog.watch("a wait for the lock of the Raft node", probes::current);
         watchdog.watch("the leader's confirmation of a read", this::unansweredRead);

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p>An operation is stuck if it is found in progress at {@link #CHECKS_MAX} checks. Checks are counted instead of
  * time, and a check that is late itself is not counted. So a process that is suspended, collects garbage or gets no
  * processor is not taken for stuck, and neither is a thread that has a long queue and works through it.
+ *
+ * <p>Long before that, operations are slow: at {@link #SLOW_CHECKS_MIN} of the last {@link #CHECKS_MAX} checks, one was
+ * still in progress since the check before. That is true of one that hangs, and of many that each take seconds.
  */
 final class Watchdog implements AutoCloseable {
 
@@ -31,18 +34,40 @@ final class Watchdog implements AutoCloseable {
     /** Generous, because a node with a large state may need many seconds for one snapshot. */
     static final int CHECKS_MAX = 60;
 
+    static final int SLOW_CHECKS_MIN = 5;
+
+    private static final long RECENT_CHECKS = (1L << CHECKS_MAX) - 1;
+
     /** One thread checks, and the other one runs the probe, which may block. */
     private static final int THREADS = 2;
 
-    private static final class Watched {
+    /** Operations of one kind, which run one at a time. */
+    static final class Watched {
         private final String what;
         private final LongSupplier operation;
         private long seen;
         private int checks;
 
+        /** A bit for each recent check, which is set if it found the same operation as the check before. */
+        private volatile long delays;
+
         private Watched(String what, LongSupplier operation) {
             this.what = what;
             this.operation = operation;
+        }
+
+        /** May be called by any thread. */
+        boolean isSlow() {
+            return Long.bitCount(delays) >= SLOW_CHECKS_MIN;
+        }
+
+        private void record(boolean delayed) {
+            boolean wasSlow = isSlow();
+            long before = delays;
+            delays = (before << 1 | (delayed ? 1 : 0)) & RECENT_CHECKS;
+            if (isSlow() && !wasSlow) {
+                LOG.warn("{} is taking seconds; this node stops if one does not finish", what);
+            }
         }
     }
 
@@ -64,8 +89,10 @@ final class Watchdog implements AutoCloseable {
      *
      * @param operation returns a number that identifies the operation in progress, or 0; must not block
      */
-    void watch(String what, LongSupplier operation) {
-        watched.add(new Watched(what, operation));
+    Watched watch(String what, LongSupplier operation) {
+        Watched added = new Watched(what, operation);
+        watched.add(added);
+        return added;
     }
 
     /** Begins to check, and to run the probe: it starts operations that an idle node would not have, and may block. */
@@ -80,6 +107,7 @@ final class Watchdog implements AutoCloseable {
         checkedNs = nowNs;
         for (Watched one : watched) {
             long operation = one.operation.getAsLong();
+            one.record(operation != 0 && operation == one.seen && !late);
             if (operation == 0 || operation != one.seen) {
                 one.seen = operation;
                 one.checks = 0;

@@ -116,7 +116,7 @@ final class StuckNodeIT {
     }
 
     @Test
-    void aNodeWhoseDiskHangsInAWriteStops() throws Exception {
+    void aNodeWhoseDiskHangsInAWriteReportsItAndThenStops() throws Exception {
         HangingDisk disk = new HangingDisk();
         try (TestGroup group = new TestGroup(folder, 1)) {
             TestNode node = group.node(0);
@@ -125,7 +125,11 @@ final class StuckNodeIT {
             group.start().commitSurely("before");
             disk.hanging = "appendEntries";
 
-            assertThat(get(node.propose("never written")).committed()).isFalse();
+            var write = node.propose("never written");
+
+            await().atMost(TIMEOUT).until(node.log()::isDiskSlow);
+            assertThat(node.log().failure()).isNotDone();
+            assertThat(get(write).committed()).isFalse();
 
             assertThat(get(node.log().failure()))
                     .isInstanceOf(RestartNeededException.class)

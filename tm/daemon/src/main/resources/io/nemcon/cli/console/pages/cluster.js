@@ -17,17 +17,17 @@ const UNCLEAN = "the group would lose its majority";
 
 export const cluster = {
     title: "Cluster",
-    view: ({ watch: { status }, act }) => (status ? nodes(status, leaderOf(status) && act) : heading("Cluster")),
+    view: ({ watch: { status, health }, act }) => (status ? nodes(status, health, leaderOf(status) && act) : heading("Cluster")),
 };
 
 /** @param act lets a person change the group; missing for a reader, and without a leader */
-function nodes(status, act) {
+function nodes(status, health, act) {
     return [
         heading("Cluster", act && button("Transfer leadership…", () => act(lead())),
             h("p", { class: "none" }, bears(status))),
         h("div", { class: "nodes" },
             table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", ...(act ? ["Actions"] : [])],
-                status.nodes.map((node) => row(node, status, act)), "Nodes")),
+                status.nodes.map((node) => row(node, status, health, act)), "Nodes")),
         act && h("form", { class: "filters", onsubmit: (event) => {
             event.preventDefault();
             act(member("add", event.target.elements.node.value.trim()));
@@ -37,20 +37,22 @@ function nodes(status, act) {
     ];
 }
 
-function row(node, status, act) {
+function row(node, status, health, act) {
     const name = h("span", {}, h("b", {}, node.node), node.node === status.self && h("small", {}, " serves this console"),
         node.http && node.node !== status.self && h("small", {}, " ", link(node.http, "its console")));
     if (node.error) {
         return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", ...actions(node, act)];
     }
     const role = ROLES[node.role] ?? { level: "warn", text: node.role };
+    const slow = health?.problems.find(({ rule, subject }) => rule === "DISK_SLOW" && subject === node.node);
     return [
         name,
         [state(role), node.kind === "observer" && node.role !== "observer" && h("small", {}, " observer")],
         figure(node.behind ?? Math.max(0, (leaderOf(status)?.appliedIndex ?? node.appliedIndex) - node.appliedIndex)),
         [node.version, node.ledgerVersion !== node.ledgerVersionKnown
             && h("small", {}, ` ledger ${node.ledgerVersion}, supports ${node.ledgerVersionKnown}`)],
-        node.diskTotal ? `${size(node.diskFree)} of ${size(node.diskTotal)} free` : "–",
+        [slow && [state({ level: "bad", text: "Slow" }, slow.detail), " "],
+            node.diskTotal ? `${size(node.diskFree)} of ${size(node.diskTotal)} free` : "–"],
         node.upMs == null ? "–" : length(node.upMs),
         ...actions(node, act),
     ];

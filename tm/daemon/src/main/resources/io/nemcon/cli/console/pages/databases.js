@@ -54,7 +54,9 @@ function prepared(report) {
     return report.preparedLimit == null ? figure(report.prepared) : `${figure(report.prepared)} of ${figure(report.preparedLimit)}`;
 }
 
-const health = (row, watch) => stateOf(watch, "DATABASES", ({ resource }) => resource === row.resource, "Healthy");
+const health = (row, watch) => (watch.health?.refusingWork?.includes(row.resource)
+    ? { level: "bad", text: "Refuses work" }
+    : stateOf(watch, "DATABASES", ({ resource }) => resource === row.resource, "Healthy"));
 
 function problems(row, watch) {
     const found = watch.health?.problems.filter(({ resource }) => resource === row.resource) ?? [];

@@ -493,6 +493,27 @@ class ConsoleIT {
     }
 
     @Test
+    void aDatabaseThatRefusesWorkAndASlowDiskAreMarkedInTheirLists() throws Exception {
+        String problems = "{'severity':'CRITICAL','problemCount':1,'problems':[{'rule':'DISK_SLOW',"
+                + "'severity':'CRITICAL','area':'CLUSTER','subject':'"
+                + group.leader().address() + "','resource':null,"
+                + "'summary':'','detail':'','since':null,'affects':'','advice':''}],"
+                + "'areas':[],'refusingWork':['orders']}";
+        browser.pretend("problems", problems.replace('\'', '"'));
+        try {
+            browser.size(1280, 800, "light");
+            browser.open(console() + "#/databases");
+            browser.see("Refuses work");
+            browser.click("link", "orders");
+            browser.see("Refuses work", "Last recovery scan");
+            browser.open(console() + "#/cluster");
+            browser.see("Slow");
+        } finally {
+            browser.pretend("problems", "");
+        }
+    }
+
+    @Test
     void aKilledLeaderIsSeenAndItsSuccessorToo() throws Exception {
         TmNodeProcess killed = group.leader();
         TmNodeProcess witness = group.follower();
