@@ -3,6 +3,7 @@ package io.nemcon.admin;
 import io.nemcon.admin.rules.DatabaseRules;
 import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.admin.rules.NodeRules;
+import io.nemcon.admin.rules.RefusalRules;
 import io.nemcon.admin.rules.RowWaitRules;
 import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.cli.group.Advice;
@@ -132,12 +133,16 @@ public final class HealthCheck {
                 "incidents",
                 after -> Listings.incidents(client, after.isEmpty() ? 0 : Long.parseLong(after), PAGE, false));
         found.addAll(IncidentRules.of(
-                open.stream().filter(wanted).toList(),
+                open.stream()
+                        .filter(wanted)
+                        .filter(one -> !RefusalRules.refusesWork(one))
+                        .toList(),
                 Advice::meaning,
                 incident -> applications.getOrDefault(Advice.tx(incident), "")));
-        open.stream()
-                .filter(wanted.and(IncidentRules::refusesWork))
-                .forEach(incident -> refusingWork.add(incident.resource().value()));
+        open.stream().filter(wanted).filter(RefusalRules::refusesWork).forEach(incident -> {
+            found.add(RefusalRules.of(incident, Advice.meaning(incident)));
+            refusingWork.add(incident.resource().value());
+        });
         areas.put(Area.INCIDENTS, open.size() + " open");
     }
 

@@ -2,7 +2,6 @@ package io.nemcon.admin.rules;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.node.health.Phrases;
 import io.nemcon.node.health.Problem;
@@ -36,11 +35,6 @@ public final class IncidentRules {
                     HEURISTIC_MIXED,
                     RESOURCE_SET_BACK -> Rule.INCIDENT;
         };
-    }
-
-    /** Whether applications cannot begin work in the incident's database while it is open. */
-    public static boolean refusesWork(IncidentInfo incident) {
-        return incident.kind() == IncidentKind.RESOURCE_SET_BACK;
     }
 
     /** Returns the headline for an incident. */
@@ -85,14 +79,12 @@ public final class IncidentRules {
     }
 
     private static Problem single(IncidentInfo incident, String meaning, String application) {
-        boolean refuses = refusesWork(incident);
         return new Problem(
                 ruleOf(incident),
                 String.valueOf(incident.incident()),
                 incident.resource().value(),
-                refuses ? "Database " + incident.resource() + " refuses new work" : summary(incident),
-                Phrases.sentence(meaning)
-                        + (refuses ? " Applications cannot use it until this incident is closed." : ""),
+                summary(incident),
+                Phrases.sentence(meaning),
                 incident.openedMs(),
                 "database " + incident.resource() + (application.isEmpty() ? "" : ", application " + application),
                 "See the evidence and resolve incident " + incident.incident());

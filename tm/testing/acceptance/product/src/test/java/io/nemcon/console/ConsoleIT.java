@@ -2,6 +2,7 @@ package io.nemcon.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
@@ -13,7 +14,10 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Health;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.demo.Launcher;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.CommandRun;
@@ -493,19 +497,53 @@ class ConsoleIT {
     }
 
     @Test
-    void aDatabaseThatRefusesWorkAndASlowDiskAreMarkedInTheirLists() throws Exception {
-        String problems = "{'severity':'CRITICAL','problemCount':1,'problems':[{'rule':'DISK_SLOW',"
-                + "'severity':'CRITICAL','area':'CLUSTER','subject':'"
-                + group.leader().address() + "','resource':null,"
-                + "'summary':'','detail':'','since':null,'affects':'','advice':''}],"
-                + "'areas':[],'refusingWork':['orders']}";
-        browser.pretend("problems", problems.replace('\'', '"'));
+    void aDatabaseThatRefusesWorkIsMarkedUntilItsIncidentIsClosed() throws Exception {
+        CommandRun shell = new CommandRun(
+                Launcher::commandLine, "--nodes", group.leader().endpoint().toString());
+        browser.size(1280, 800, "light");
+        browser.open(console());
+
+        Result.IncidentOpened opened = (Result.IncidentOpened) shop.agentPort()
+                .request(SessionCommand.OpenIncident.of(
+                        IncidentKind.RESOURCE_SET_BACK, new ResourceName("orders"), "", "its log ends earlier"))
+                .get(30, TimeUnit.SECONDS);
         try {
-            browser.size(1280, 800, "light");
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(
+                            () -> orders.getConnection().close())
+                    .hasMessageContaining("restored to an earlier state"));
+            browser.see("Database orders refuses new work", "until this incident is closed");
             browser.open(console() + "#/databases");
             browser.see("Refuses work");
             browser.click("link", "orders");
-            browser.see("Refuses work", "Last recovery scan");
+            browser.see("Refuses work", "restored to an earlier state", "Last recovery scan");
+        } finally {
+            shell.expect(
+                    0,
+                    "incident",
+                    "close",
+                    String.valueOf(opened.incident()),
+                    "--reason",
+                    "nothing is missing",
+                    "--who",
+                    "anna");
+        }
+
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> orders.getConnection().close());
+        browser.open(console());
+        browser.see("Nothing is wrong");
+    }
+
+    @Test
+    void aSlowDiskIsMarkedInTheListOfNodes() throws Exception {
+        String problems = "{'severity':'CRITICAL','problemCount':1,'problems':[{'rule':'DISK_SLOW',"
+                + "'severity':'CRITICAL','area':'CLUSTER','subject':'"
+                + group.leader().address() + "','resource':null,"
+                + "'summary':'','detail':'','since':null,'affects':'','advice':''}],'areas':[]}";
+        browser.pretend("problems", problems.replace('\'', '"'));
+        try {
+            browser.size(1280, 800, "light");
             browser.open(console() + "#/cluster");
             browser.see("Slow");
         } finally {
