@@ -46,7 +46,11 @@ class NodeHealthTest {
                 NodeConfig.read(
                         null,
                         Map.of(),
-                        List.of("node.listen=" + address, "group.nodes=" + address + others, "data.folder=" + folder)),
+                        List.of(
+                                "node.listen=" + address,
+                                "group.nodes=" + address + others,
+                                "group.foundingTimeout=" + (others.isEmpty() ? "0s" : "30s"),
+                                "data.folder=" + folder)),
                 "test");
     }
 

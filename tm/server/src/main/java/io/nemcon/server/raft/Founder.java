@@ -36,8 +36,11 @@ final class Founder implements GroupIdentity {
     /** An observer may be the last node that knows the group, but a group is often started without its observers. */
     private static final Duration OBSERVER_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Several times the longest pause between a peer's attempts to connect, which leaves time for the handshake. */
-    static final Duration GREETING_TIMEOUT = Duration.ofSeconds(3);
+    /**
+     * A peer may have to give up an attempt to connect (2 s) and pause (0.5 s) before the next one. The rest is for the
+     * first TLS handshake of a process that has just started.
+     */
+    static final Duration GREETING_TIMEOUT = Duration.ofSeconds(5);
 
     /** Answers older than this count as none. Peers are greeted several times a second until the group is founded. */
     private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(3);
