@@ -53,6 +53,8 @@ import picocli.CommandLine.Spec;
         footer = {"", "Example:", "  nemcon status --nodes tm1:7650,tm2:7650,tm3:7650"})
 public class StatusCommand implements Callable<Integer> {
 
+    private static final int ADDRESS_WIDTH_MIN = 22;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Mixin
@@ -120,7 +122,12 @@ public class StatusCommand implements Callable<Integer> {
     }
 
     private static void table(List<Row> rows, PrintWriter out) {
-        String format = "%-22s %-9s %6s %-22s %12s %9s %11s %12s %10s  %s%n";
+        int longest = rows.stream()
+                .mapToInt(row -> row.node().toString().length())
+                .max()
+                .orElse(0);
+        String address = "%-" + Math.max(ADDRESS_WIDTH_MIN, longest) + "s";
+        String format = address + " %-9s %6s " + address + " %12s %9s %11s %12s %10s  %s%n";
         out.printf(
                 format,
                 "NODE",
@@ -136,7 +143,7 @@ public class StatusCommand implements Callable<Integer> {
         for (Row row : rows) {
             NodeStatus status = row.status();
             if (status == null) {
-                out.printf("%-22s no answer: %s%n", row.node(), row.why());
+                out.printf(address + " no answer: %s%n", row.node(), row.why());
             } else {
                 out.printf(
                         format,
