@@ -1,20 +1,29 @@
-# A group of three nodes on three machines, with a volume each.
+# A group of three nodes on three machines, in three zones if possible, with a volume each.
 #
 # Build the image with deploy/container/Containerfile, push it to your registry, and write its name into this file.
 # Then create the certificates and credentials, and the nodes:
 #
-#   nemcon init --kubernetes
-#   kubectl apply -f nemcon-setup/kubernetes
-#   kubectl apply -f nemcon.yaml
-#   kubectl exec nemcon-0 -- nemcon group found    # once, when all three pods are running
+#   nemcon init --kubernetes --namespace NAMESPACE
+#   kubectl -n NAMESPACE apply -f nemcon-setup/kubernetes
+#   kubectl -n NAMESPACE apply -f nemcon.yaml
+#   kubectl -n NAMESPACE exec nemcon-0 -- nemcon group found    # once, when all three pods are running
 #
 # To upgrade, change the StatefulSet and then restart the nodes. A change alone restarts none of them:
 #
-#   kubectl set image statefulset/nemcon node=nemcon:NEW
+#   kubectl -n NAMESPACE set image statefulset/nemcon node=nemcon:NEW
 #   sh restart-nodes.sh NAMESPACE
 #
-# Applications in the same namespace reach it at nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650. For the
-# console run 'kubectl port-forward nemcon-0 7660', open https://localhost:7660, and log in with an operator's secret.
+# Applications in every namespace reach the nodes at nemcon-0.nemcon.NAMESPACE.svc:7650 and so on. For the console run
+# 'kubectl -n NAMESPACE port-forward nemcon-0 7660', open https://localhost:7660, and log in with an operator's secret.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: nemcon-defaults
+data:
+  # What follows a pod's name in its address. 'nemcon init --namespace' overrides it in the ConfigMap nemcon. The log
+  # identifies the nodes by their addresses, so never change it for an existing group.
+  SERVICE_DOMAIN: nemcon
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -74,11 +83,21 @@ spec:
               labelSelector:
                 matchLabels:
                   app: nemcon
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          # DoNotSchedule enforces it, but starts no pod on machines without a zone label.
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: nemcon
       containers:
         - name: node
           image: nemcon:0.1.0
           args: [server]
-          envFrom:
+          envFrom: # the later one takes precedence
+            - configMapRef:
+                name: nemcon-defaults
             - configMapRef: # further settings, which 'nemcon init --kubernetes' writes
                 name: nemcon
                 optional: true
@@ -90,9 +109,9 @@ spec:
             - name: NEMCON_NODE_LISTEN
               value: 0.0.0.0:7650
             - name: NEMCON_NODE_ADDRESS
-              value: $(POD).nemcon:7650
+              value: $(POD).$(SERVICE_DOMAIN):7650
             - name: NEMCON_GROUP_NODES
-              value: nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650
+              value: nemcon-0.$(SERVICE_DOMAIN):7650,nemcon-1.$(SERVICE_DOMAIN):7650,nemcon-2.$(SERVICE_DOMAIN):7650
             - name: NEMCON_DATA_FOLDER
               value: /var/lib/nemcon
             - name: NEMCON_SECURITY_CERTIFICATE
@@ -113,7 +132,7 @@ spec:
               value: -XX:MaxRAMPercentage=50
             # For operators: kubectl exec nemcon-0 -- nemcon status
             - name: NEMCON_NODES
-              value: nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650
+              value: nemcon-0.$(SERVICE_DOMAIN):7650,nemcon-1.$(SERVICE_DOMAIN):7650,nemcon-2.$(SERVICE_DOMAIN):7650
             - name: NEMCON_TRUST
               value: /etc/nemcon/ca.pem
             - name: NEMCON_SECRET_FILE

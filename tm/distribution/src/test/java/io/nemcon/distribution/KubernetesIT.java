@@ -28,13 +28,34 @@ class KubernetesIT {
         }
         Map<String, String> variables = VARIABLE.matcher(Files.readString(Path.of("src/deploy/kubernetes/nemcon.yaml")))
                 .results()
-                .collect(Collectors.toMap(
-                        (MatchResult one) -> one.group(1),
-                        one -> one.group(2).replace("$(POD)", "nemcon-1").replace("/etc/nemcon", keys.toString())));
+                .collect(Collectors.toMap((MatchResult one) -> one.group(1), one -> one.group(2)
+                        .replace("$(POD)", "nemcon-1")
+                        .replace("$(SERVICE_DOMAIN)", "nemcon")
+                        .replace("/etc/nemcon", keys.toString())));
 
         assertThat(variables).hasSize(14).containsEntry("NEMCON_JAVA_OPTS", "-XX:MaxRAMPercentage=50");
         assertThat(NodeConfig.read(null, variables, List.of()).described())
                 .contains("node.address=nemcon-1.nemcon:7650", "node.listen=0.0.0.0:7650");
+    }
+
+    @Test
+    void theNodesAreSpreadOverZonesAndStillStartInAClusterWithoutAny() throws Exception {
+        assertThat(Files.readString(Path.of("src/deploy/kubernetes/nemcon.yaml")))
+                .containsSubsequence(
+                        "topologySpreadConstraints:",
+                        "topologyKey: topology.kubernetes.io/zone",
+                        "maxSkew: 1",
+                        "whenUnsatisfiable: ScheduleAnyway",
+                        "app: nemcon",
+                        "containers:");
+    }
+
+    /** The log of an existing group has the short addresses, and its ConfigMap does not name the domain. */
+    @Test
+    void theAddressesOfAnEarlierSetupStayTheSame() throws Exception {
+        assertThat(Files.readString(Path.of("src/deploy/kubernetes/nemcon.yaml")))
+                .containsSubsequence("name: nemcon-defaults\n", "  SERVICE_DOMAIN: nemcon\n", "---")
+                .containsPattern("configMapRef:\n +name: nemcon-defaults\n +- configMapRef:.*\n +name: nemcon\n");
     }
 
     @Test

@@ -51,7 +51,8 @@ class KubernetesSecretsIT {
                         mount("secret-app.yaml", "nemcon-app").resolve("application.properties"), key -> {}))
                 .containsEntry("nemcon.secret-file", "/etc/nemcon/app.secret")
                 .containsEntry("nemcon.trust", "/etc/nemcon/ca.pem")
-                .containsEntry("nemcon.group", entries(VARIABLE, MANIFEST).get("NEMCON_GROUP_NODES"));
+                .containsEntry("nemcon.group", "nemcon-0.nemcon:7650,nemcon-1.nemcon:7650,nemcon-2.nemcon:7650");
+        assertThat(first.address()).hasToString("nemcon-0.nemcon:7650");
 
         run("credential add prometheus --role reader");
         assertThat(credentialOf(pod("nemcon-0"), "prometheus").role()).hasToString("reader");
@@ -64,6 +65,25 @@ class KubernetesSecretsIT {
             assertThat(Files.readString(pod.security().certificate()))
                     .isNotEqualTo(Files.readString(first.security().certificate()));
         }
+    }
+
+    @Test
+    void withANamespaceTheNodesHaveAddressesThatResolveInEveryNamespace() throws Exception {
+        run("init --kubernetes --namespace infra");
+        run("certificate renew");
+
+        NodeConfig pod = pod("nemcon-1");
+        assertThat(pod.address()).hasToString("nemcon-1.nemcon.infra.svc:7650");
+        for (String host : List.of(pod.address().host(), "nemcon-1.nemcon")) {
+            assertThat(TlsRehearsal.faultOf(pod.security(), host)).isEmpty();
+        }
+        assertThat(TextFile.properties(
+                        mount("secret-app.yaml", "nemcon-app").resolve("application.properties"), key -> {}))
+                .containsEntry(
+                        "nemcon.group",
+                        pod.voters().stream().map(Object::toString).collect(Collectors.joining(",")));
+        assertThat(setup.resolve("kubernetes/secret.yaml")).content().contains("\n  namespace: \"infra\"\ndata:");
+        assertThat(setup.resolve("kubernetes/secret-app.yaml")).content().doesNotContain("namespace:");
     }
 
     private void run(String command) {
@@ -80,7 +100,10 @@ class KubernetesSecretsIT {
         Path keys = mount("secret.yaml", "nemcon");
         Map<String, String> variables = new HashMap<>(data("configmap.yaml", "ConfigMap", "nemcon"));
         variables.putAll(entries(VARIABLE, MANIFEST));
-        variables.replaceAll((key, value) -> value.replace("$(POD)", name).replace("/etc/nemcon", keys.toString()));
+        String domain = variables.get("SERVICE_DOMAIN");
+        variables.replaceAll((key, value) -> value.replace("$(POD)", name)
+                .replace("$(SERVICE_DOMAIN)", domain)
+                .replace("/etc/nemcon", keys.toString()));
         return NodeConfig.read(null, variables, List.of());
     }
 
@@ -97,7 +120,9 @@ class KubernetesSecretsIT {
         assertThat(object)
                 .content()
                 .startsWith("apiVersion: v1\nkind: " + kind + "\nmetadata:\n  name: " + name + "\n");
-        return entries(DATA, object);
+        Map<String, String> data = entries(DATA, object);
+        data.remove("namespace"); // of the metadata
+        return data;
     }
 
     private static Map<String, String> entries(Pattern entry, Path file) throws Exception {

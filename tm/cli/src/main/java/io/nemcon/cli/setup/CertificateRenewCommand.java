@@ -42,7 +42,8 @@ final class CertificateRenewCommand extends SetupChange {
                         + previous + ".",
                 List.of(
                         setup.kubernetes()
-                                ? "Update the Secret. The nodes use it without a restart:\n" + kubectlApply(changes)
+                                ? "Update the Secret. The nodes use it without a restart:\n"
+                                        + kubectlApply(setup, changes)
                                 : copy.toString()));
     }
 }

@@ -65,7 +65,7 @@ final class CredentialAddCommand extends SetupChange {
                 List.of(
                         setup.kubernetes()
                                 ? "Update the Secrets, and wait until every node logs 'reloaded the credentials':\n"
-                                        + kubectlApply(changes)
+                                        + kubectlApply(setup, changes)
                                 : "Copy " + changes.resolve(first.file(NodeFolder.CREDENTIALS))
                                         + " to every node. Each one logs 'reloaded the credentials'.",
                         credential.step(changes)));

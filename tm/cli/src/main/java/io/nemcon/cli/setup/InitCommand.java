@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  nemcon init --nodes tm1,tm2,tm3",
-            "  nemcon init --kubernetes --application shop --resources orders,stock"
+            "  nemcon init --kubernetes --namespace nemcon --application shop --resources orders,stock"
         })
 public final class InitCommand extends SetupTask {
 
@@ -51,6 +51,13 @@ public final class InitCommand extends SetupTask {
             names = "--kubernetes",
             description = "In place of --nodes: writes Secrets for the nodes of deploy/kubernetes/nemcon.yaml.")
     private boolean kubernetes;
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAMESPACE",
+            description = "With --kubernetes: the nodes' namespace. It becomes part of their addresses, so that"
+                    + " applications in every namespace reach them. Without it, only those in the nodes' namespace do.")
+    private @Nullable String namespace;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the group and the context. Default: nemcon.")
     private String name = "nemcon";
@@ -103,9 +110,14 @@ public final class InitCommand extends SetupTask {
         report(
                 done,
                 kubernetes
-                        ? stepsForKubernetes(changes, operator, application)
+                        ? stepsForKubernetes(setup, changes, operator, application)
                         : stepsForMachines(setup, changes, context == null ? operator : null, application));
         warnIfAny(application.warning());
+        if (kubernetes && namespace == null) {
+            warnIfAny("the nodes' addresses resolve only in their own namespace, and can't be changed once the group is"
+                    + " founded; to serve other namespaces, delete " + folder + " and repeat the command with"
+                    + " --namespace");
+        }
     }
 
     private Setup setupForKubernetes() {
@@ -113,10 +125,13 @@ public final class InitCommand extends SetupTask {
             throw new IllegalArgumentException("with --kubernetes the manifest determines the nodes and their data"
                     + " folder: leave out --nodes and --data-folder");
         }
-        return new Setup(name, KubernetesObjects.NODES, DATA_FOLDER, true);
+        return new Setup(name, KubernetesObjects.nodesIn(namespace), DATA_FOLDER, true);
     }
 
     private Setup setupForMachines() {
+        if (namespace != null) {
+            throw new IllegalArgumentException("--namespace needs --kubernetes");
+        }
         if (nodes == null) {
             throw new IllegalArgumentException("name the nodes, as in --nodes tm1,tm2,tm3, or use --kubernetes");
         }
@@ -209,12 +224,13 @@ public final class InitCommand extends SetupTask {
     }
 
     private static List<String> stepsForKubernetes(
-            FileChanges changes, NewCredential operator, NewCredential application) {
+            Setup setup, FileChanges changes, NewCredential operator, NewCredential application) {
+        String kubectl = KubernetesObjects.kubectl(setup);
         return List.of(
-                "Create the Secrets, and then the nodes, in the same namespace:\n" + kubectlApply(changes)
-                        + "\nkubectl apply -f deploy/kubernetes/nemcon.yaml",
-                "When all pods are running, found the group, and check it. They are not ready before that:\n"
-                        + "kubectl exec nemcon-0 -- nemcon group found\nkubectl exec nemcon-0 -- nemcon status",
+                "Create the Secrets, and then the nodes, in the same namespace:\n" + kubectlApply(setup, changes) + "\n"
+                        + kubectl + " apply -f deploy/kubernetes/nemcon.yaml",
+                "When all pods are running, found the group, and check it. They are not ready before that:\n" + kubectl
+                        + " exec nemcon-0 -- nemcon group found\n" + kubectl + " exec nemcon-0 -- nemcon status",
                 application.step(changes),
                 operator.step(changes));
     }

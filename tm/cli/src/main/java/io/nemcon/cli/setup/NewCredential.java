@@ -113,6 +113,15 @@ final class NewCredential {
 
     /** Returns the step that gives it to its client. */
     String step(FileChanges changes) {
+        if (!setup.kubernetes() || KubernetesObjects.namespaceOf(setup) == null) {
+            return usage(changes);
+        }
+        return usage(changes).stripTrailing() + "\n# For pods in another namespace, first create the Secret there:"
+                + "\n# kubectl -n NAMESPACE apply -f "
+                + Quoting.shell(changes.resolve(KubernetesObjects.fileOfClient(name)));
+    }
+
+    private String usage(FileChanges changes) {
         if (role == AccessRole.APPLICATION) {
             String files = setup.kubernetes()
                     ? "Mount the Secret " + KubernetesObjects.secretName(name) + " at " + KubernetesObjects.MOUNT

@@ -60,9 +60,7 @@ record Setup(String name, List<WireEndpoint> nodes, String dataFolder, boolean k
     /** Returns a folder for each node, or a single one for the pods of a StatefulSet, which mount the same Secret. */
     List<NodeFolder> nodeFolders() {
         return kubernetes
-                ? List.of(new NodeFolder(
-                        KubernetesObjects.NAME,
-                        nodes.stream().map(WireEndpoint::host).toList()))
+                ? List.of(new NodeFolder(KubernetesObjects.NAME, KubernetesObjects.hosts(this)))
                 : nodes.stream().map(NodeFolder::of).toList();
     }
 }

@@ -86,7 +86,8 @@ abstract class SetupTask implements Callable<Integer> {
         out.flush();
     }
 
-    static String kubectlApply(FileChanges changes) {
-        return "kubectl apply -f " + Quoting.shell(changes.resolve(KubernetesObjects.FOLDER));
+    static String kubectlApply(Setup setup, FileChanges changes) {
+        return KubernetesObjects.kubectl(setup) + " apply -f "
+                + Quoting.shell(changes.resolve(KubernetesObjects.FOLDER));
     }
 }

@@ -43,6 +43,8 @@ class InitCommandTest {
             init --nodes tm1 --resources orders;stock | not semicolons
             init --nodes tm1 --locks a*b              | app.locks
             init --kubernetes --nodes tm1             | leave out --nodes
+            init --nodes tm1 --namespace infra        | needs --kubernetes
+            init --kubernetes --namespace a.b         | name of a Kubernetes namespace
             init --kubernetes --operator Anna         | name of a Kubernetes Secret
             """)
     void wrongUsageIsExplainedAndWritesNothing(String command, String message) {
