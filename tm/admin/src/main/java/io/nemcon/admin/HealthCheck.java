@@ -3,6 +3,7 @@ package io.nemcon.admin;
 import io.nemcon.admin.rules.DatabaseRules;
 import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.admin.rules.NodeRules;
+import io.nemcon.admin.rules.RefusalRules;
 import io.nemcon.admin.rules.RowWaitRules;
 import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.cli.group.Advice;
@@ -20,6 +21,7 @@ import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
 import io.nemcon.node.health.Area;
 import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
+import io.nemcon.node.health.Rule;
 import io.nemcon.node.recent.OutboxProblem;
 import io.nemcon.node.recent.ReportHistory;
 import java.util.ArrayList;
@@ -51,6 +53,7 @@ public final class HealthCheck {
     private final long nowMs;
     private final List<Problem> found = new ArrayList<>();
     private final Map<Area, String> areas = new EnumMap<>(Area.class);
+    private final List<String> refusingWork = new ArrayList<>();
 
     /** The applications of unfinished transactions, by the transactions' ids. */
     private final Map<String, String> applications = new HashMap<>();
@@ -113,7 +116,10 @@ public final class HealthCheck {
     }
 
     private HealthReport report() {
-        return new HealthReport(found, areas);
+        found.stream()
+                .filter(problem -> problem.rule() == Rule.UNDO_LOG_DAMAGED)
+                .forEach(problem -> refusingWork.add(problem.database()));
+        return new HealthReport(found, areas, refusingWork);
     }
 
     /** The list begins with the oldest, so one page shows whether any is overdue. */
@@ -130,9 +136,16 @@ public final class HealthCheck {
                 "incidents",
                 after -> Listings.incidents(client, after.isEmpty() ? 0 : Long.parseLong(after), PAGE, false));
         found.addAll(IncidentRules.of(
-                open.stream().filter(wanted).toList(),
+                open.stream()
+                        .filter(wanted)
+                        .filter(one -> !RefusalRules.refusesWork(one))
+                        .toList(),
                 Advice::meaning,
                 incident -> applications.getOrDefault(Advice.tx(incident), "")));
+        open.stream().filter(wanted).filter(RefusalRules::refusesWork).forEach(incident -> {
+            found.add(RefusalRules.of(incident, Advice.meaning(incident)));
+            refusingWork.add(incident.resource().value());
+        });
         areas.put(Area.INCIDENTS, open.size() + " open");
     }
 

@@ -68,6 +68,7 @@ final class RunningLog {
     private final RaftTransport transport;
     private final Watchdog watchdog;
     private final Activity writes = new Activity();
+    final Watchdog.Watched watchedWrites;
     private final Activity probes = new Activity();
 
     /** Completes with the cause of the first failure. */
@@ -98,6 +99,7 @@ final class RunningLog {
             throws LogException {
         this.transport = transport;
         this.watchdog = new Watchdog(checkInterval, this::fail);
+        this.watchedWrites = watchdog.watch("a write to the log in " + folder, writes::current);
         this.config = config;
         this.listener = listener;
         this.folder = folder;
@@ -165,15 +167,21 @@ final class RunningLog {
         List<WireEndpoint> members = new ArrayList<>(known.isEmpty() ? config.voters() : endpoints(known.listPeers()));
         members.addAll(known.isEmpty() ? config.observers() : endpoints(known.listLearners()));
         members.remove(config.self());
+        List<PeerReport.PeerFault> faults = new ArrayList<>(transport.faultsOf(members));
+        if (members.isEmpty() && founder.groupId() != 0) { // whoever greets a single node is not of its group
+            founder.formerPeer()
+                    .ifPresent(peer -> faults.add(new PeerReport.PeerFault(peer, PeerReport.Kind.OTHER_GROUP, 0)));
+        }
         Reached.Place end = reached.end();
         return new PeerReport(
                 founder.groupId(),
                 founder.founding(),
                 config.foundingConfig().manual(),
-                transport.faultsOf(members),
+                faults,
                 List.of(),
                 end.term(),
-                end.index());
+                end.index(),
+                !members.isEmpty() && Founder.foundsAlone(config));
     }
 
     /** Does the periodic work. An exception must not escape, because it would cancel all later rounds. */
@@ -222,7 +230,6 @@ final class RunningLog {
     /** Called once the start has succeeded. */
     void opened() {
         started = true;
-        watchdog.watch("a write to the log in " + folder, writes::current);
         watchdog.watch("a step of the apply thread", apply::currentStep);
         watchdog.watch("a wait for the lock of the Raft node", probes::current);
         watchdog.watch("the leader's confirmation of a read", this::unansweredRead);
