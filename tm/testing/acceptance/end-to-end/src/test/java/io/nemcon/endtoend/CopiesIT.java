@@ -2,6 +2,7 @@ package io.nemcon.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.fixtures.database.PlainSql;
@@ -9,14 +10,18 @@ import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.BankStandby;
 import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A physical copy of a database is refused, while a restart and a failover need no operator. */
 class CopiesIT extends EndToEnd {
@@ -84,6 +89,26 @@ class CopiesIT extends EndToEnd {
 
         operator.expect(0, "resource", "bind", "orders", "--any-server", "--reason", "several primaries");
         new Application("production", server.login("production"), mode).deposit();
+    }
+
+    @ParameterizedTest
+    @EnumSource(DatabaseKind.class)
+    @Tag("release")
+    void aStandaloneAgentWithAnotherNameForTheDatabaseFailsTheCheck(DatabaseKind kind) throws Exception {
+        node = startNode("node");
+        BankServer server = teardown.add(kind.start("orders", folder, 20));
+        server.bank().create(2, 0);
+        new Application("production", server.login("production"), Mode.TWO_PHASE).deposit();
+        NemconShell operator = new NemconShell("--nodes", node);
+        eventually().untilAsserted(() -> operator.expect(0, "resource", "list", "--check"));
+
+        teardown.add(
+                AgentProcess.start("agent", node, List.of(server.login("agent").named("order")), folder));
+
+        await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> {
+            operator.expect(5, "resource", "list", "--check");
+            assertThat(operator.said()).contains("A standalone agent knows orders as order");
+        });
     }
 
     private void assertIsRefused(BankLogin login, Mode mode) {
