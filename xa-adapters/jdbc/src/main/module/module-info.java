@@ -30,12 +30,17 @@ module io.nemcon.xa {
     exports io.nemcon.xa.h2.undo to
             com.h2database;
 
+    uses io.nemcon.xa.inventory.InventoryDialect;
     uses io.nemcon.xa.recovery.RecoveryDialect;
     uses io.nemcon.xa.spi.DatabaseAdapter;
     uses io.nemcon.xa.undo.install.internal.ScriptFormat;
 
     provides io.nemcon.agent.ResourceAdapter with
             io.nemcon.xa.DatabaseResourceAdapter;
+    provides io.nemcon.xa.inventory.InventoryDialect with
+            io.nemcon.xa.postgresql.PostgresInventory,
+            io.nemcon.xa.h2.H2Inventory,
+            io.nemcon.xa.mariadb.InnoDbInventory;
     provides io.nemcon.xa.recovery.RecoveryDialect with
             io.nemcon.xa.postgresql.PostgresRecoveryDialect,
             io.nemcon.xa.h2.H2RecoveryDialect,

@@ -6,6 +6,7 @@ import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.cli.config.ConfigCommand;
 import io.nemcon.cli.context.ContextCommand;
 import io.nemcon.cli.context.UserSettings;
+import io.nemcon.cli.database.DatabaseCommand;
 import io.nemcon.cli.doctor.DoctorCommand;
 import io.nemcon.cli.importing.ImportCommand;
 import io.nemcon.cli.manual.CompletionCommand;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Command;
             ImportCommand.class,
             AuditCommand.class,
             DoctorCommand.class,
+            DatabaseCommand.class,
             UndoCommand.class,
             RedoCommand.class,
             OutboxCommand.class,

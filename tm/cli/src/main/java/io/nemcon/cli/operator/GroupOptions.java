@@ -11,7 +11,7 @@ public final class GroupOptions extends GroupFlags {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** @throws IllegalArgumentException if an option's value can't be used */
-    GroupClient connect() {
+    public GroupClient connect() {
         isJson(); // what can't be used is refused before anything is done
         try {
             return new GroupClient(endpoints(), security(), timeout(TIMEOUT));

@@ -5,6 +5,8 @@ import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
@@ -28,7 +30,19 @@ final class FixedSql {
             "upkeep.sql",
             "changes.sql");
 
+    /** Matches the functions that are generated for each table too, with a placeholder in place of each number. */
+    private static final Pattern FUNCTION = Pattern.compile("create or replace function nemcon\\.([\\w%$]+)\\(");
+
     private FixedSql() {}
+
+    /** Returns a pattern for the names of all functions that these statements create, directly or for a table. */
+    static Pattern functionNames() {
+        return Pattern.compile(steps().stream()
+                .flatMap(step -> FUNCTION.matcher(step.sql()).results())
+                .map(found -> found.group(1).replaceAll("%(\\d\\$)?s", "[0-9a-f]+"))
+                .filter(name -> !name.startsWith("["))
+                .collect(Collectors.joining("|")));
+    }
 
     static List<Step> steps() {
         List<Step> steps = new ArrayList<>();

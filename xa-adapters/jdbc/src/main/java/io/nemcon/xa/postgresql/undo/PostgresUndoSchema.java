@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +180,11 @@ public final class PostgresUndoSchema implements UndoSchema {
                 .stream()
                 .map(row -> new Captured(row[0], row[1].equals("undo") ? Capture.UNDO : Capture.REDO, row[2]))
                 .toList());
+    }
+
+    /** Returns a pattern for the names of the functions that an undo log has in the schema {@code nemcon}. */
+    public static Pattern functionNames() {
+        return FixedSql.functionNames();
     }
 
     private static boolean isInstalled(Connection connection) throws SQLException {
