@@ -22,9 +22,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Removes a database or queue that is permanently gone.",
             "Until it is removed, the group keeps the transaction outcomes that its next recovery scan would need."
-                    + " Refused while a running"
-                    + " process uses or used the resource, and while it has unfinished branches or open incidents"
-                    + " (see --settled)."
+                    + " Refused while a running process has not closed its data source of the resource, and while it"
+                    + " has unfinished branches or open incidents (see --settled)."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

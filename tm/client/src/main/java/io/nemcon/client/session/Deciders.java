@@ -232,6 +232,7 @@ public final class Deciders {
      */
     public void closed(ResourceName resource) {
         sessions.runs().forget(resource);
+        sessions.closedResources().report(resource);
         for (ClientSession session : sessions.succession().all()) {
             withdraw(session, resource);
         }

@@ -56,6 +56,7 @@ public final class Sessions implements AutoCloseable {
     private final LogPositions positions;
     private final IncidentReports incidents = new IncidentReports(this);
     private final AdmittedRuns runs = new AdmittedRuns(this);
+    private final ClosedResources closedResources = new ClosedResources(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
     private final SessionNotifications events = new SessionNotifications(this);
     private final Succession succession;
@@ -185,12 +186,16 @@ public final class Sessions implements AutoCloseable {
         noteAgent(body);
         return body instanceof DeciderCommand.Admitted admitted
                 ? runs.send(admitted)
-                : request(succession.current(), body);
+                : request(succession.current(), closedResources.encode(body));
     }
 
     /** Returns the reports of positions in the databases' write-ahead logs. */
     public LogPositions positions() {
         return positions;
+    }
+
+    ClosedResources closedResources() {
+        return closedResources;
     }
 
     AdmittedRuns runs() {

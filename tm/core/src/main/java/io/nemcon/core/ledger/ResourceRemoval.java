@@ -1,11 +1,13 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.codec.AgentNumbers;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.DecidedBranch;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.OperatorCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +35,16 @@ final class ResourceRemoval {
         if (resource == null) {
             return "";
         }
-        if (!resource.words.isEmpty()) {
-            // also a session that is no agent any more: a late copy of its registration would bring the resource back
-            Session user = ledger.sessions.find(new SessionId(resource.words.firstKey()));
-            return "resource " + name + " is in use by " + resource.words.size() + " sessions, the first of them "
+        List<Long> users = resource.words.keySet().stream()
+                .filter(session -> !hasClosed(resource, session))
+                .toList();
+        if (!users.isEmpty()) {
+            Session user = ledger.sessions.find(new SessionId(users.get(0)));
+            return "resource " + name + " is in use by " + users.size() + " sessions, the first of them "
                     + (user == null ? "?" : "'" + user.name + "' (" + user.id + ")")
-                    + "; stop these processes, or restart them without the resource";
+                    + (knowsClosing()
+                            ? "; close its data source in these processes, or restart them without the resource"
+                            : "; stop these processes, or restart them without the resource");
         }
         long asked = ledger.settlements.waitingFor(name);
         if (asked > 0) {
@@ -55,6 +61,24 @@ final class ResourceRemoval {
         return "resource " + name + " has " + branches + " unfinished branches of decided transactions and " + incidents
                 + " open incidents about branches: start an agent to settle them if the database still exists;"
                 + " otherwise settle them by hand, and repeat the command with --settled";
+    }
+
+    /**
+     * Whether the session has closed its data source, and has no transaction left that the database may decide. If a
+     * copy of one of its commands arrives only after the removal, the resource comes back and has to be removed again.
+     */
+    private boolean hasClosed(Resources.Resource resource, long sessionIndex) {
+        SessionId id = new SessionId(sessionIndex);
+        Session session = ledger.sessions.find(id);
+        return knowsClosing()
+                && AgentNumbers.isClosed(resource.words.getOrDefault(sessionIndex, 0L))
+                && !resource.agents.contains(id)
+                && (session == null || !session.deciders.contains(name));
+    }
+
+    /** Up to version 13, a session that has used the resource counts as a user until it ends. */
+    private boolean knowsClosing() {
+        return ledger.version > LedgerVersions.WITH_LARGE_SITES;
     }
 
     /** Removes it. {@link #refusal} has to be empty. */

@@ -14,6 +14,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.demo.Launcher;
 import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.fixtures.database.PgBouncer;
@@ -25,6 +26,7 @@ import io.nemcon.harness.CommandRun;
 import io.nemcon.harness.group.InProcessNode;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
+import io.nemcon.server.config.NodeConfig;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.redo.Redo;
 import io.nemcon.xa.redo.file.ChangedBranch;
@@ -335,6 +337,58 @@ class DatabaseCommandIT {
             assertThat(orders.catalog()).isEqualTo(before);
             nemcon.expect(0, "resource", "remove", "orders", "--reason", "retired", "--nodes", node);
         }
+    }
+
+    @Test
+    void aDatabaseIsRetiredWhileItsApplicationKeepsItsSessionAndItsOtherDatabase() throws Exception {
+        TestDatabase orders = TestDatabase.create(Kind.POSTGRESQL, folder);
+        TestDatabase stock = TestDatabase.create(Kind.POSTGRESQL, folder);
+        List<String> before = orders.catalog();
+        String node = FreePorts.address();
+        String[] remove = {"resource", "remove", "orders", "--reason", "retired", "--nodes", node};
+        try (TmServer server = startNodeThatKnowsClosedResources(node);
+                Nemcon client = Nemcon.open(NemconConfig.group(node));
+                NemconDataSource other = stock.dataSource(client, "stock").build()) {
+            SessionId session = client.agentPort().session();
+            try (NemconDataSource last =
+                    orders.dataSource(client, "orders").mode(Mode.LOCAL).build()) {
+                deposit(client, last, other);
+                assertThat(nemcon.expect(1, remove)).contains("close its data source");
+            }
+
+            assertThat(eventually(0, orders, "uninstall", "--resource", "orders", "--nodes", node))
+                    .contains("nemcon_decision");
+            nemcon.expect(0, remove);
+
+            deposit(client, other, other);
+            assertThat(stock.balance()).isEqualTo(103);
+            assertThat(orders.catalog()).isEqualTo(before);
+            assertThat(nemcon.expect(0, "resource", "list", "--check", "--nodes", node))
+                    .contains("stock")
+                    .doesNotContain("orders");
+
+            try (NemconDataSource again =
+                    orders.dataSource(client, "orders").mode(Mode.LOCAL).build()) {
+                deposit(client, again, other);
+                assertThat(orders.balance()).isEqualTo(102);
+                soon().untilAsserted(() ->
+                        assertThat(nemcon.expect(1, with(remove, "--dry-run"))).contains("is in use"));
+            }
+            assertThat(client.agentPort().session()).isEqualTo(session);
+        }
+    }
+
+    private TmServer startNodeThatKnowsClosedResources(String address) throws Exception {
+        LedgerVersions ours = LedgerVersions.OURS;
+        int version = Math.max(ours.newest(), LedgerVersions.WITH_LARGE_SITES + 1);
+        List<String> settings = List.of("node.listen=" + address, "data.folder=" + folder.resolve("node"));
+        TmServer server = new TmServer(
+                Host.real(),
+                NodeConfig.read(null, Map.of(), settings),
+                "test",
+                new LedgerVersions(version, ours.neededBy()));
+        server.start();
+        return server;
     }
 
     @Tag("release")
