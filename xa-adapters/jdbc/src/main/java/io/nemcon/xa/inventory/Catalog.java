@@ -36,7 +36,7 @@ public record Catalog(Connection connection) {
         return query(sql, row -> row.getLong(1)).get(0);
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }

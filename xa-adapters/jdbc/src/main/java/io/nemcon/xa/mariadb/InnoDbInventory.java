@@ -152,11 +152,12 @@ public final class InnoDbInventory implements InventoryDialect {
             found.add(new Obstacle(
                     "this user may not see all tables of the database",
                     "connect as a user with ALL PRIVILEGES on the whole database"));
-        } else if (!guardedTables(catalog).isEmpty() && catalog.texts(TRIGGERS).isEmpty()) {
+        } else if (hasTable(catalog, "nemcon_guarded_table")
+                && catalog.texts(TRIGGERS).isEmpty()
+                && lacksTriggerPrivilege(catalog)) {
             found.add(new Obstacle(
-                    "this user sees none of the undo log's triggers",
-                    "connect as a user with ALL PRIVILEGES on the whole database. If the triggers are gone, run"
-                            + " 'nemcon undo install' or 'nemcon undo uninstall' first"));
+                    "this user may not see the undo log's triggers",
+                    "connect as the user who ran 'nemcon undo install'"));
         }
         if (isDenied(catalog, "SELECT COUNT(*) FROM information_schema.INNODB_TRX")) {
             found.add(new Obstacle(
@@ -174,6 +175,16 @@ public final class InnoDbInventory implements InventoryDialect {
             if (!String.valueOf(failed.getSQLState()).startsWith("42")) {
                 throw failed;
             }
+            return failed.getErrorCode() != MariaDbErrors.NO_SUCH_TABLE;
+        }
+    }
+
+    /** Tells hidden triggers from those that an interrupted removal has dropped. The statement always fails. */
+    private static boolean lacksTriggerPrivilege(Catalog catalog) {
+        try {
+            catalog.execute("CREATE TRIGGER nemcon_probe BEFORE INSERT ON nemcon_no_such_table FOR EACH ROW BEGIN END");
+            return false;
+        } catch (SQLException failed) {
             return failed.getErrorCode() != MariaDbErrors.NO_SUCH_TABLE;
         }
     }

@@ -308,6 +308,7 @@ class DatabaseCommandIT {
         return new String[] {"prepare-copy", "--resource", "orders", "--nodes", node, "--confirm", database.address()};
     }
 
+    @Tag("release")
     @Test
     void aDatabaseIsUninstalledOnlyIfItsGroupCanDoWithoutIt() throws Exception {
         TestDatabase orders = TestDatabase.create(Kind.POSTGRESQL, folder);
@@ -497,17 +498,53 @@ class DatabaseCommandIT {
         }
     }
 
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL"})
-    void aUserWhoCannotSeeOtherConnectionsIsRefused(Kind kind) throws Exception {
+    void aUserIsRefusedUntilItSeesAllConnectionsAndTriggers(Kind kind) throws Exception {
         TestDatabase orders = TestDatabase.create(kind, folder);
         orders.execute("CREATE USER 'owner'@'%'", "GRANT ALL ON " + orders.name() + ".* TO 'owner'@'%'");
         TestDatabase asOwner = orders.via("user=root", "user=owner");
 
         assertNoCopy(asOwner, "GRANT PROCESS");
         assertThat(run(1, asOwner, "uninstall", "--without-group")).contains("GRANT PROCESS");
+
+        List<String> before = orders.catalog();
+        orders.execute(
+                "SET GLOBAL log_bin_trust_function_creators = 1",
+                "GRANT PROCESS" + (kind == Kind.MYSQL ? ", XA_RECOVER_ADMIN" : "") + " ON *.* TO 'owner'@'%'");
+        installUndoLog(asOwner, "account", "entry");
+        for (String trigger : orders.texts("SHOW TRIGGERS")) {
+            orders.execute("DROP TRIGGER " + trigger); // as a removal that was then interrupted
+        }
+        orders.execute("REVOKE TRIGGER ON " + orders.name() + ".* FROM 'owner'@'%'");
+        assertThat(run(1, asOwner, "uninstall", "--without-group")).contains("may not see the undo log's triggers");
+        orders.execute("GRANT TRIGGER ON " + orders.name() + ".* TO 'owner'@'%'");
+        eventually(0, asOwner, "uninstall", "--without-group");
+        assertThat(orders.catalog()).isEqualTo(before);
     }
 
+    @Tag("release")
+    @Test
+    void onPostgresTheOwnerOfTheObjectsRemovesThemAndAnotherRoleIsRefused() throws Exception {
+        TestDatabase.create(Kind.POSTGRESQL, folder).execute("CREATE ROLE owner LOGIN", "CREATE ROLE guest LOGIN");
+        TestDatabase orders = TestDatabase.empty(Kind.POSTGRESQL, folder, " OWNER owner");
+        TestDatabase asOwner = orders.via("user=postgres", "user=owner");
+        asOwner.execute(
+                "CREATE TABLE account (id INT PRIMARY KEY, name TEXT) PARTITION BY HASH (id)",
+                "CREATE TABLE account_0 PARTITION OF account FOR VALUES WITH (MODULUS 1, REMAINDER 0)",
+                "CREATE TABLE note (id INT PRIMARY KEY, title TEXT)",
+                "CREATE UNIQUE INDEX ON note (lower(title))");
+        List<String> before = orders.catalog();
+        installUndoLog(asOwner, "account", "note");
+
+        assertThat(run(1, orders.via("user=postgres", "user=guest"), "uninstall", "--without-group"))
+                .contains("belong to owner");
+        eventually(0, asOwner, "uninstall", "--without-group");
+        assertThat(orders.catalog()).isEqualTo(before);
+    }
+
+    @Tag("release")
     @Test
     void aSchemaWithTheCommitMarkersOfOtherDatabasesStaysWhileTheyAreInUse() throws Exception {
         TestDatabase orders = TestDatabase.create(Kind.MARIADB, folder);
