@@ -5,7 +5,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
-import io.nemcon.core.protocol.RestoreQuery;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;

@@ -4,10 +4,10 @@ import io.nemcon.agent.BranchEvidence.Finding;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.Clearance;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.Clearance;
 import io.nemcon.core.protocol.IncidentKind;
-import io.nemcon.core.protocol.RestoreQuery;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.SessionCommand.OpenIncident;
 import io.nemcon.core.recovery.Listed;
 import java.util.ArrayList;
@@ -110,12 +110,14 @@ final class RestoreHolds {
         for (Map.Entry<Listed, Clearance> one : clearances.entrySet()) {
             String sign = signOfRestore(one.getValue());
             if (!sign.isEmpty() && prepared.contains(idOf(one.getKey()))) {
-                coordinator.request(OpenIncident.of(
-                        IncidentKind.RESOURCE_SET_BACK,
-                        resource.name(),
-                        "",
-                        "a committed branch is prepared, " + sign + ": "
-                                + one.getKey().text()));
+                RecoveryRound.sendToCoordinator(
+                        coordinator,
+                        OpenIncident.of(
+                                IncidentKind.RESOURCE_SET_BACK,
+                                resource.name(),
+                                "",
+                                "a committed branch is prepared, " + sign + ": "
+                                        + one.getKey().text()));
                 return true;
             }
         }
@@ -161,12 +163,14 @@ final class RestoreHolds {
     }
 
     private void report(Listed branch, String findings) throws GroupUnreachableException, InterruptedException {
-        coordinator.request(OpenIncident.of(
-                IncidentKind.FORGOTTEN_BRANCH,
-                resource.name(),
-                idOf(branch).toString(),
-                IncidentInfo.HELD + "the transaction had committed, and its branch is prepared again as "
-                        + branch.text() + findings));
+        RecoveryRound.sendToCoordinator(
+                coordinator,
+                OpenIncident.of(
+                        IncidentKind.FORGOTTEN_BRANCH,
+                        resource.name(),
+                        idOf(branch).toString(),
+                        IncidentInfo.HELD + "the transaction had committed, and its branch is prepared again as "
+                                + branch.text() + findings));
     }
 
     private static BranchId idOf(Listed branch) {

@@ -5,7 +5,7 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.Operator;
 import io.nemcon.core.protocol.OperatorCommand;
-import io.nemcon.core.protocol.RestoreScope;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 
 /**
  * An operator's statement of what was restored, which decides what becomes of a restored database's held branches.

@@ -5,7 +5,7 @@ import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.cli.group.JsonSchemas.OneOf;
 import io.nemcon.cli.group.JsonSchemas.Optional;
 import io.nemcon.core.protocol.Decision;
-import io.nemcon.core.protocol.RestoreScope;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import org.jspecify.annotations.Nullable;
 
 /** The requests by which operators change something, and their results, as {@link JsonText} writes them. */

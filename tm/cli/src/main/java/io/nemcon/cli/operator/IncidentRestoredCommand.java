@@ -5,7 +5,7 @@ import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonText;
-import io.nemcon.core.protocol.RestoreScope;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.ArgGroup;

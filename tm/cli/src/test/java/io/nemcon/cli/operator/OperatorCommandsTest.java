@@ -238,7 +238,7 @@ class OperatorCommandsTest {
         assertThat(out).contains("recorded; decide each held branch");
         assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", WHY))
                 .isZero();
-        assertThat(run("audit")).isZero();
+        assertThat(run("audit", "list", "--long")).isZero();
         assertThat(out).contains("incident restored", "several databases were restored");
     }
 

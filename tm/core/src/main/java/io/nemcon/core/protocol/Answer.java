@@ -75,7 +75,7 @@ public sealed interface Answer
         }
     }
 
-    /** Answers {@link RestoreQuery.MayCommit}: one row for each branch, in the order of the question. */
+    /** Answers {@link Query.RestoreQuery.MayCommit}: one row for each branch, in the order of the question. */
     record Clearances(List<Clearance> clearances) implements Answer {
         public Clearances {
             clearances = List.copyOf(clearances);
@@ -388,5 +388,26 @@ public sealed interface Answer
         public ResourceInfo {
             agents = List.copyOf(agents);
         }
+    }
+
+    /** What an agent has to do with a prepared branch of a committed transaction. See {@link Query.RestoreQuery.MayCommit}. */
+    enum Clearance {
+        COMMIT,
+        /** Leave it prepared. */
+        HOLD,
+        /** Leave it prepared, and open the incident that lists it as held. */
+        HOLD_AND_REPORT,
+        /** Leave it prepared, and report what the other databases show of its transaction. */
+        HOLD_AND_EXAMINE,
+        /**
+         * It is recorded as finished. If a list that is read after this answer still has it, the database was restored,
+         * unless a crash can undo a commit there.
+         */
+        FINISHED_BEFORE,
+        /**
+         * It may be left over from a restore whose incident was closed before an agent had reported the branch. If a list
+         * that is read after this answer still has it, an operator has to say what was restored.
+         */
+        UNREVIEWED
     }
 }

@@ -7,6 +7,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.Clearance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

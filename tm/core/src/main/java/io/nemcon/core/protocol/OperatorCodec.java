@@ -6,6 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 
 /** Encodes the commands of operators. {@link CommandCodec} handles the tag, the person and the reason. */
 final class OperatorCodec {

@@ -1,5 +1,6 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -28,7 +29,7 @@ public sealed interface Query
                 DeciderQuery,
                 LockQuery,
                 RegistryQuery,
-                RestoreQuery {
+                Query.RestoreQuery {
 
     /** Most rows of one page. */
     int PAGE_ROWS_MAX = 1_000;
@@ -165,6 +166,29 @@ public sealed interface Query
     record Agents(SessionId session, List<ResourceName> resources) implements Query {
         public Agents {
             resources = List.copyOf(resources);
+        }
+    }
+
+    /** A question of an agent that holds the branches of a restored database until an operator has decided about them. */
+    sealed interface RestoreQuery extends Query {
+
+        ResourceName resource();
+
+        /**
+         * Asks the same as {@link Query.Unfinished}, which is refused while the resource's branches are held. An agent that
+         * sends this one asks {@link MayCommit} before each commit.
+         */
+        record UnfinishedWhileHeld(ResourceName resource) implements RestoreQuery {}
+
+        /** Asks whether these prepared branches may be committed. Answered with {@link Answer.Clearances}. */
+        record MayCommit(ResourceName resource, List<BranchId> branches) implements RestoreQuery {
+
+            /** Branches in one query whether they are held after a restore. Longer lists are sent in parts. */
+            public static final int BRANCHES_MAX = 1_000;
+
+            public MayCommit {
+                branches = List.copyOf(branches);
+            }
         }
     }
 }

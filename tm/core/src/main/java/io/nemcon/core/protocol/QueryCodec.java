@@ -6,6 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,6 +5,7 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -101,7 +101,7 @@ public sealed interface SessionCommand
          */
         public static final long KNOWS_DECIDERS = 1L << 32;
 
-        /** Lowest number of an agent that also asks {@link RestoreQuery.MayCommit} before it commits a branch. */
+        /** Lowest number of an agent that also asks {@link Query.RestoreQuery.MayCommit} before it commits a branch. */
         public static final long HOLDS_BRANCHES = 1L << 33;
 
         @Override

@@ -1,7 +1,7 @@
 package io.nemcon.core.ledger;
 
-import static io.nemcon.core.protocol.RestoreScope.ONLY_THIS_DATABASE;
-import static io.nemcon.core.protocol.RestoreScope.SEVERAL_DATABASES;
+import static io.nemcon.core.protocol.OperatorCommand.RestoreScope.ONLY_THIS_DATABASE;
+import static io.nemcon.core.protocol.OperatorCommand.RestoreScope.SEVERAL_DATABASES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.BranchId;
@@ -9,8 +9,8 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.Clearance;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.Clearance;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
@@ -20,12 +20,12 @@ import io.nemcon.core.protocol.FinishedBranch;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RequestHeader;
-import io.nemcon.core.protocol.RestoreQuery;
-import io.nemcon.core.protocol.RestoreScope;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;

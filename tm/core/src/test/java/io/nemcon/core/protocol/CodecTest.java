@@ -10,6 +10,8 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.Clearance;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import io.nemcon.core.transcript.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -20,7 +20,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.InstanceKey;
-import io.nemcon.core.protocol.RestoreScope;
+import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import io.nemcon.server.members.MemberRequest.Verb;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.RunFolder;
 import io.nemcon.harness.database.BankLogin;
@@ -138,6 +139,7 @@ class LostTransfersIT extends EndToEnd {
         assertThat(asWritten(page.get(0))).as(shell.said()).isZero();
         assertThat(shell.said().lines().filter(line -> line.endsWith("missing")))
                 .hasSize(AFTER);
+        releaseHeldBranchesAfterARefused(page.get(2));
         assertThat(asWritten(page.get(1))).as(shell.said()).isZero();
         assertThat(shell.said()).contains("dry run: " + AFTER + " transactions with");
         assertThat(asWritten(page.get(2))).as(shell.said()).isZero();
@@ -153,6 +155,19 @@ class LostTransfersIT extends EndToEnd {
         assertThat(redo("apply", "--gtrid", "00000000000000070000000100000000000000030000000000000001"))
                 .isEqualTo(1);
         assertThat(shell.said()).contains("is not in the redo log");
+    }
+
+    /** An agent of an earlier release can't tell whether branches are held, so an operator has to say it. */
+    private void releaseHeldBranchesAfterARefused(String replay) throws Exception {
+        connect(node, "older")
+                .agentPort()
+                .request(new SessionCommand.RegisterAgent(new ResourceName("bank-a"), 1))
+                .get();
+        assertThat(asWritten(replay)).isEqualTo(1);
+        assertThat(shell.said()).contains("nothing was replayed");
+        NemconShell operator = NemconShell.json(node);
+        operator.expect(
+                0, "incident", "restored", operator.incidents().get(0), "--only-this-database", "--reason", "lost");
     }
 
     private static void copyTree(Path from, Path to) throws IOException {

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +54,9 @@ class CrashPointsTest {
             Map.entry(GroupChannel.class.getName(), CHANNEL_IO_METHODS),
             Map.entry(ForwardingGroupChannel.class.getName(), CHANNEL_IO_METHODS), // Its subclasses call these.
             Map.entry(AgentPort.class.getName(), AGENT_IO_METHODS),
-            Map.entry("io.nemcon.agent.CoordinatorCalls", Set.of("request", "requestIfKnown", "query", "queryIfKnown")),
+            Map.entry(
+                    "io.nemcon.agent.CoordinatorCalls",
+                    Set.of("request", "requestIfKnown", "query", "queryIfKnown", "queryUnfinished")),
             Map.entry(
                     Branch.class.getName(),
                     Set.of("endReadOnly", "prepare", "commitOnePhase", "commit", "commitLater", "rollback")),
@@ -76,7 +79,11 @@ class CrashPointsTest {
      */
     private static final Map<String, Set<String>> EXEMPT_METHODS_BY_TYPE = Map.ofEntries(
             Map.entry("io.nemcon.client.ClientAgentPort", AGENT_IO_METHODS),
-            Map.entry("io.nemcon.agent.CoordinatorCalls", AGENT_IO_METHODS),
+            Map.entry(
+                    "io.nemcon.agent.CoordinatorCalls",
+                    Stream.concat(AGENT_IO_METHODS.stream(), Stream.of("queryUnfinished"))
+                            .collect(toSet())),
+            Map.entry("io.nemcon.agent.RestoreHolds", Set.of("ask")), // AGENT_BEFORE_COMMIT follows this query.
             Map.entry("io.nemcon.agent.RecoverableResource", Set.of("commit", "rollback")),
             Map.entry(
                     "io.nemcon.agent.RecoveryWait",

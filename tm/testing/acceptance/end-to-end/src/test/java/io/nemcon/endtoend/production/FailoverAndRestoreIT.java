@@ -284,6 +284,7 @@ class FailoverAndRestoreIT extends Comparison {
                     Observation.of("orders[1] stock[1, 2]+prepared", UNANSWERED).withIncidents(SET_BACK + " orders"));
 
             newest.restore();
+            run.declareRestore("--only-this-database");
             run.closeIncident(SET_BACK);
             run.expect(Observation.of("orders[1, 2, 3] stock[1, 2, 3]", COMMITTED));
         });
