@@ -218,7 +218,7 @@ final class PrimaryRules {
         for (Resources.Resource resource : ledger.resources.all()) {
             Server primary = resource.binding.primary();
             if (primary != null && !resource.database.isEmpty()) {
-                Database database = new Database(resource.database, primary.id());
+                Database database = new Database(withoutLocation(resource.database), primary.id());
                 if (hasStandaloneAgent(resource)) {
                     recovered.putIfAbsent(database, resource.name);
                 } else {
@@ -234,6 +234,11 @@ final class PrimaryRules {
             }
         });
         return new PrimaryAnswer.Aliases(aliases);
+    }
+
+    /** An identity with a stored number begins with a location, which may be a URL that differs between processes. */
+    private static String withoutLocation(String identity) {
+        return identity.substring(Math.max(0, identity.lastIndexOf(", number ")));
     }
 
     private boolean hasStandaloneAgent(Resources.Resource resource) {

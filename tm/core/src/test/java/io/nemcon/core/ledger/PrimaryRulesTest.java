@@ -175,11 +175,11 @@ class PrimaryRulesTest {
     @Test
     void aStandaloneAgentWithAnotherNameForTheSameDatabaseIsFoundAndOneOfACloneIsNot() {
         SessionId agent = open("agent", SessionKind.AGENT);
-        request(production, new SessionCommand.Recognize(ORDERS, "cluster 7", ""));
+        request(production, new SessionCommand.Recognize(ORDERS, "MySQL at db1?user=shop, number 7", ""));
         Map.of("order", FIRST, "clone", SECOND).forEach((text, server) -> {
             ResourceName name = new ResourceName(text);
             register(agent, name);
-            request(agent, new SessionCommand.Recognize(name, "cluster 7", ""));
+            request(agent, new SessionCommand.Recognize(name, "MySQL at db1?user=agent, number 7", ""));
             request(agent, new ServerFound(name, server, 0, CLAIM));
         });
         assertThat(aliases()).containsExactly(new PrimaryAnswer.Alias(new ResourceName("order"), ORDERS));

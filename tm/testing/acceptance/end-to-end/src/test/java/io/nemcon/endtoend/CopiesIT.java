@@ -2,7 +2,6 @@ package io.nemcon.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.fixtures.database.PlainSql;
@@ -14,7 +13,6 @@ import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -98,14 +96,27 @@ class CopiesIT extends EndToEnd {
         node = startNode("node");
         BankServer server = teardown.add(kind.start("orders", folder, 20));
         server.bank().create(2, 0);
-        new Application("production", server.login("production"), Mode.TWO_PHASE).deposit();
+        Nemcon nemcon = connect(node, "production");
+        BankServer other = teardown.add(DatabaseKind.POSTGRESQL.start("stock", folder, 20));
+        other.bank().create(2, 0);
+        new OneByOne(
+                        nemcon,
+                        teardown.add(server.login("production")
+                                .dataSource(nemcon)
+                                .maximumPoolSize(2)
+                                .build()),
+                        teardown.add(other.login("production")
+                                .dataSource(nemcon)
+                                .maximumPoolSize(2)
+                                .build()))
+                .transfer(1);
         NemconShell operator = new NemconShell("--nodes", node);
         eventually().untilAsserted(() -> operator.expect(0, "resource", "list", "--check"));
 
         teardown.add(
                 AgentProcess.start("agent", node, List.of(server.login("agent").named("order")), folder));
 
-        await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> {
+        eventually().untilAsserted(() -> {
             operator.expect(5, "resource", "list", "--check");
             assertThat(operator.said()).contains("A standalone agent knows orders as order");
         });
