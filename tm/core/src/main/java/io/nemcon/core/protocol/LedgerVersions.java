@@ -40,7 +40,8 @@ import java.util.stream.Collectors;
  *     an operator may remove an instance ({@link OperatorCommand.RemoveInstance})
  * 14  committed branches that are prepared in a restored database are held until an operator has said what was
  *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
- *     database server ({@link DeciderCommand.ServerFound})
+ *     database server ({@link DeciderCommand.ServerFound}); it may be removed while sessions that have closed it are
+ *     alive
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
