@@ -77,9 +77,8 @@ final class RestoreHolds {
     /** The result is empty if the nodes run a release that holds no branches. */
     private Map<Listed, Clearance> ask(List<Listed> branches) throws GroupUnreachableException, InterruptedException {
         Map<Listed, Clearance> clearances = new LinkedHashMap<>();
-        for (int from = 0; from < branches.size(); from += RestoreQuery.MayCommit.BRANCHES_MAX) {
-            List<Listed> part =
-                    branches.subList(from, Math.min(branches.size(), from + RestoreQuery.MayCommit.BRANCHES_MAX));
+        for (int from = 0; from < branches.size(); from += RestoreQuery.BRANCHES_MAX) {
+            List<Listed> part = branches.subList(from, Math.min(branches.size(), from + RestoreQuery.BRANCHES_MAX));
             Answer.Clearances answer = coordinator.queryIfKnown(
                     new RestoreQuery.MayCommit(
                             resource.name(),

@@ -172,6 +172,9 @@ public sealed interface Query
     /** A question of an agent that holds the branches of a restored database until an operator has decided about them. */
     sealed interface RestoreQuery extends Query {
 
+        /** Most branches in one question. Longer lists are sent in parts. */
+        int BRANCHES_MAX = 1_000;
+
         ResourceName resource();
 
         /**
@@ -182,10 +185,6 @@ public sealed interface Query
 
         /** Asks whether these prepared branches may be committed. Answered with {@link Answer.Clearances}. */
         record MayCommit(ResourceName resource, List<BranchId> branches) implements RestoreQuery {
-
-            /** Branches in one query whether they are held after a restore. Longer lists are sent in parts. */
-            public static final int BRANCHES_MAX = 1_000;
-
             public MayCommit {
                 branches = List.copyOf(branches);
             }

@@ -34,7 +34,7 @@ final class RestoreCodec {
             return new RestoreQuery.UnfinishedWhileHeld(resource);
         }
         List<BranchId> branches = new ArrayList<>();
-        for (int left = in.readCount(RestoreQuery.MayCommit.BRANCHES_MAX); left > 0; left--) {
+        for (int left = in.readCount(RestoreQuery.BRANCHES_MAX); left > 0; left--) {
             branches.add(new BranchId(Gtrid.readFrom(in), in.readLong(), in.readInt()));
         }
         return new RestoreQuery.MayCommit(resource, branches);
