@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.client.AgentPort;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;

@@ -90,6 +90,17 @@ public interface Position<X extends Exception> {
         return "";
     }
 
+    /** Asks a database server which one it is, over one connection. */
+    @FunctionalInterface
+    interface ServerQuestion<X extends Exception> {
+
+        /**
+         * Returns a text that identifies the server from one start to the next. It is empty if the server accepts no writes,
+         * does not tell, or may share its database with other primaries.
+         */
+        String ask() throws X;
+    }
+
     /** Receives the write-ahead log position of each commit. Must not block. */
     @FunctionalInterface
     interface Commits {

@@ -1,12 +1,13 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Role;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Server;
 import io.nemcon.core.protocol.DeciderCommand.ServerFound;
 import io.nemcon.core.protocol.DeciderQuery;
-import io.nemcon.core.protocol.PrimaryAnswer;
-import io.nemcon.core.protocol.PrimaryAnswer.Role;
-import io.nemcon.core.protocol.PrimaryAnswer.Server;
 import io.nemcon.core.protocol.Result;
 import java.util.concurrent.TimeUnit;
 

@@ -1,11 +1,11 @@
 package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Duty;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Role;
 import io.nemcon.core.protocol.DeciderCommand.ServerFound;
 import io.nemcon.core.protocol.DeciderQuery;
-import io.nemcon.core.protocol.PrimaryAnswer;
-import io.nemcon.core.protocol.PrimaryAnswer.Duty;
-import io.nemcon.core.protocol.PrimaryAnswer.Role;
 import io.nemcon.core.protocol.Result;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

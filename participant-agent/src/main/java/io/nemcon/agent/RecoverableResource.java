@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;

@@ -2,8 +2,8 @@ package io.nemcon.xa;
 
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.Position;
+import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.agent.RecoverableResource;
-import io.nemcon.agent.ServerQuestion;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 

@@ -1,8 +1,8 @@
 package io.nemcon.admin.rules;
 
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Answer.SessionInfo;
-import io.nemcon.core.protocol.PrimaryAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.node.health.AgentRules;
 import io.nemcon.node.health.Phrases;

@@ -2,11 +2,10 @@ package io.nemcon.core.ledger;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Duty;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Role;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Server;
 import io.nemcon.core.protocol.Enums;
-import io.nemcon.core.protocol.PrimaryAnswer.Duty;
-import io.nemcon.core.protocol.PrimaryAnswer.Role;
-import io.nemcon.core.protocol.PrimaryAnswer.Server;
-import io.nemcon.core.protocol.PrimaryCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -72,7 +71,7 @@ final class PrimaryBinding {
 
     void writeTo(ByteWriter out) {
         out.writeVar(version).writeBoolean(anyServer).writeVar(servers.size());
-        servers.forEach(server -> PrimaryCodec.writeServer(out, server));
+        servers.forEach(server -> server.writeTo(out));
         out.writeVar(agents.size());
         agents.forEach((session, duty) -> Enums.write(out.writeVar(session), duty));
     }
@@ -81,7 +80,7 @@ final class PrimaryBinding {
         version = in.readVar();
         anyServer = in.readBoolean();
         for (int left = in.readCount(in.remaining()); left > 0; left--) {
-            servers.add(PrimaryCodec.readServer(in));
+            servers.add(Server.readFrom(in));
         }
         for (int left = in.readCount(in.remaining()); left > 0; left--) {
             agents.put(in.readVar(), Enums.read(in, Duty.values()));

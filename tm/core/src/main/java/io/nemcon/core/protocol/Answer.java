@@ -1,11 +1,14 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The ledger's answer to a {@link Query}. */
@@ -27,7 +30,7 @@ public sealed interface Answer
                 Answer.Agents,
                 Answer.Clearances,
                 LockAnswer,
-                PrimaryAnswer,
+                Answer.PrimaryAnswer,
                 RegistryAnswer {
 
     /** Answers {@link Query.Outcomes}: one row for each gtrid, in the order of the question. */
@@ -410,5 +413,101 @@ public sealed interface Answer
          * that is read after this answer still has it, an operator has to say what was restored.
          */
         UNREVIEWED
+    }
+
+    /** An answer about the database servers behind resources. */
+    sealed interface PrimaryAnswer extends Answer {
+
+        /** What a server is to its resource. New constants go at the end. */
+        enum Role {
+            /** The resource is bound to it. */
+            PRIMARY,
+            /** It becomes the primary unless an agent finds that the present one still accepts writes. */
+            CANDIDATE,
+            /** A candidate that is refused if it is found again, because the primary still accepts writes. */
+            CONTESTED,
+            /** It has accepted writes at the same time as the primary, or an operator has chosen another server. */
+            REFUSED,
+            /** It was the primary once. */
+            REPLACED
+        }
+
+        /** What the ledger expects of one agent. New constants go at the end. */
+        enum Duty {
+            /** It has not reported since it registered, so it would not be asked. */
+            ENROL,
+            NONE,
+            /** It has to report whether the primary still accepts writes. */
+            LOOK,
+            /** The same, and its answers do not count until then, because the primary has changed. */
+            CATCH_UP
+        }
+
+        /**
+         * One run of a database server, from its start to its end.
+         *
+         * @param number by which an operator chooses it
+         * @param foundBy the name of the session that found it
+         */
+        record Server(long number, Role role, String id, String foundBy, long foundMs) {
+            public static Server readFrom(ByteReader in) {
+                return new Server(
+                        in.readVar(), Enums.read(in, Role.values()), in.readString(), in.readString(), in.readLong());
+            }
+
+            public void writeTo(ByteWriter out) {
+                Enums.write(out.writeVar(number), role);
+                out.writeString(id).writeString(foundBy).writeLong(foundMs);
+            }
+
+            public Server with(Role next) {
+                return new Server(number, next, id, foundBy, foundMs);
+            }
+        }
+
+        /**
+         * Answers {@link DeciderQuery.Servers}.
+         *
+         * @param bindable false if the resource is unknown, may have several primaries, or the ledger's version is too old
+         * @param version changes with the servers. A report counts only if it is based on the present version
+         * @param agentsAwaited how many agents have to report
+         */
+        record Servers(boolean bindable, long version, List<Server> servers, int agentsAwaited, Duty duty)
+                implements PrimaryAnswer {
+
+            public Servers {
+                servers = List.copyOf(servers);
+            }
+
+            public Optional<Server> inRole(Role role) {
+                return servers.stream().filter(server -> server.role() == role).findFirst();
+            }
+
+            /** Returns the candidate, contested or not. */
+            public Optional<Server> candidate() {
+                return inRole(Role.CANDIDATE).or(() -> inRole(Role.CONTESTED));
+            }
+
+            /** Returns the id of the primary; empty if there is none yet. */
+            public String primaryId() {
+                return inRole(Role.PRIMARY).map(Server::id).orElse("");
+            }
+
+            public boolean isRefused(String id) {
+                return servers.stream()
+                        .anyMatch(server ->
+                                server.role() == Role.REFUSED && server.id().equals(id));
+            }
+        }
+
+        /** One database under two names, of which only the first has a standalone agent. */
+        record Alias(ResourceName recovered, ResourceName other) {}
+
+        /** Answers {@link DeciderQuery.Aliases}. */
+        record Aliases(List<Alias> aliases) implements PrimaryAnswer {
+            public Aliases {
+                aliases = List.copyOf(aliases);
+            }
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.Clearance;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

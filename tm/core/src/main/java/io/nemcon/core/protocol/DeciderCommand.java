@@ -4,6 +4,7 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.text.Plurals;
 import java.util.List;
 import java.util.Map;
@@ -272,6 +273,7 @@ public sealed interface DeciderCommand extends SessionCommand {
      */
     record ServerFound(ResourceName resource, String server, long version, Kind kind) implements DeciderCommand {
 
+        /** Characters in the text that identifies a database server. */
         public static final int SERVER_LENGTH_MAX = 200;
 
         /** New constants go at the end. */

@@ -3,6 +3,7 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import org.jspecify.annotations.Nullable;
 
 /** A question about transactions that one of their databases decides. */

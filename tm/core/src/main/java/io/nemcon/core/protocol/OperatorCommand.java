@@ -3,6 +3,7 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 
 /** An operator's command to the ledger. {@link Command.FromOperator} has the person and the reason. */
 public sealed interface OperatorCommand {

@@ -3,13 +3,13 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.PrimaryAnswer.Alias;
-import io.nemcon.core.protocol.PrimaryAnswer.Duty;
-import io.nemcon.core.protocol.PrimaryAnswer.Role;
-import io.nemcon.core.protocol.PrimaryAnswer.Server;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Alias;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Duty;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Server;
 
-/** Encodes {@link PrimaryAnswer} for the wire, and its servers for snapshots too. */
-public final class PrimaryCodec {
+/** Encodes {@link PrimaryAnswer} for the wire. */
+final class PrimaryCodec {
 
     static final int SERVERS = 43;
     static final int ALIASES = 44;
@@ -19,7 +19,7 @@ public final class PrimaryCodec {
     static void write(ByteWriter out, PrimaryAnswer answer) {
         if (answer instanceof PrimaryAnswer.Servers known) {
             out.writeByte(SERVERS).writeBoolean(known.bindable()).writeVar(known.version());
-            AnswerCodec.writeList(out, known.servers(), PrimaryCodec::writeServer);
+            AnswerCodec.writeList(out, known.servers(), (to, server) -> server.writeTo(to));
             Enums.write(out.writeVar(known.agentsAwaited()), known.duty());
         } else if (answer instanceof PrimaryAnswer.Aliases found) {
             AnswerCodec.writeList(out.writeByte(ALIASES), found.aliases(), (to, alias) -> to.writeString(
@@ -36,17 +36,8 @@ public final class PrimaryCodec {
         return new PrimaryAnswer.Servers(
                 in.readBoolean(),
                 in.readVar(),
-                AnswerCodec.readList(in, PrimaryCodec::readServer),
+                AnswerCodec.readList(in, Server::readFrom),
                 in.readCount(Integer.MAX_VALUE),
                 Enums.read(in, Duty.values()));
-    }
-
-    public static void writeServer(ByteWriter out, Server server) {
-        Enums.write(out.writeVar(server.number()), server.role());
-        out.writeString(server.id()).writeString(server.foundBy()).writeLong(server.foundMs());
-    }
-
-    public static Server readServer(ByteReader in) {
-        return new Server(in.readVar(), Enums.read(in, Role.values()), in.readString(), in.readString(), in.readLong());
     }
 }

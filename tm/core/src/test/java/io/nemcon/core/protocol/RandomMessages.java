@@ -9,6 +9,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.Clearance;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import io.nemcon.core.protocol.Query.RestoreQuery;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.nemcon.xa.failover;
 
-import io.nemcon.agent.ServerQuestion;
+import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.agent.ServerQuestion;
+import io.nemcon.agent.Position.ServerQuestion;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

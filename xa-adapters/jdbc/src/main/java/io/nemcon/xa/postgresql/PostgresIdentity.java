@@ -46,7 +46,7 @@ record PostgresIdentity(int major, String cluster, String oid, String name) {
     }
 
     /**
-     * See {@link io.nemcon.agent.ServerQuestion#ask}. A physical copy keeps everything but the time of its start.
+     * See {@link io.nemcon.agent.Position.ServerQuestion#ask}. A physical copy keeps everything but the time of its start.
      * YugabyteDB and CockroachDB accept writes on each of their servers.
      */
     static String primaryServerOf(Answers server) throws SQLException {
