@@ -246,6 +246,9 @@ class ChecksIT {
     @ParameterizedTest
     @EnumSource(IncidentKind.class)
     void everyCommandInTheAdviceForAnIncidentIsRun(IncidentKind kind) throws Exception {
+        node.request(
+                node.agent,
+                new SessionCommand.RegisterAgent(OperatedNode.ORDERS, SessionCommand.RegisterAgent.HOLDS_BRANCHES));
         Gtrid tx = kind == IncidentKind.FORGOTTEN_BRANCH ? node.forgotten(1) : node.committed(1);
         boolean ofDatabase = kind == IncidentKind.RESOURCE_NOT_SCANNED || kind == IncidentKind.RESOURCE_SET_BACK;
         long incident = node.report(
