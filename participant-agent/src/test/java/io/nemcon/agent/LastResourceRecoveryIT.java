@@ -280,10 +280,13 @@ class LastResourceRecoveryIT {
         stock.scansToFail.set(Integer.MAX_VALUE);
         // Any earlier recovery round has ended.
         eventually().until(() -> stock.scansToFail.get() < Integer.MAX_VALUE);
-        RestoreDetector check =
-                new RestoreDetector(new CoordinatorCalls(ordersProcess), ordersProcess, Duration.ofMillis(200));
+        CoordinatorCalls coordinator = new CoordinatorCalls(ordersProcess);
+        RestoreDetector check = new RestoreDetector(coordinator, ordersProcess, Duration.ofMillis(200));
+        PrimaryCheck<RuntimeException> anyServer =
+                new PrimaryCheck<>(ordersProcess, coordinator, orders.name(), () -> "", () -> {});
 
-        assertThat(check.checkResource(orders.name(), new RestartedServer(7)).refusalReason())
+        assertThat(check.checkResource(orders.name(), new RestartedServer(7), anyServer)
+                        .refusalReason())
                 .isEmpty();
         assertThat(lastResourcesAwaitedByOrders()).containsExactly(stock.name());
 
