@@ -84,6 +84,9 @@ class CrashPointsTest {
                     Stream.concat(AGENT_IO_METHODS.stream(), Stream.of("queryUnfinished"))
                             .collect(toSet())),
             Map.entry("io.nemcon.agent.RestoreHolds", Set.of("ask")), // AGENT_BEFORE_COMMIT follows this query.
+            // These need two servers for one resource, which the matrix lacks. The model primary.pml covers them.
+            Map.entry("io.nemcon.agent.PrimaryCheck", Set.of("refusal", "claim")),
+            Map.entry("io.nemcon.agent.PrimaryWatch", Set.of("report")),
             Map.entry("io.nemcon.agent.RecoverableResource", Set.of("commit", "rollback")),
             Map.entry(
                     "io.nemcon.agent.RecoveryWait",
