@@ -1,12 +1,16 @@
 package io.nemcon.benchmarks.cost;
 
+import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.harness.database.BankLogin;
 import io.nemcon.harness.database.BankServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
@@ -52,9 +56,20 @@ final class CountedInnoDb implements AutoCloseable {
         return roundTrips.get();
     }
 
-    /** Counts the statements of a pool's only connection, including those in blocks, routines and triggers. */
+    /**
+     * Counts the statements of a pool's only connection, including those in blocks, routines and triggers. It asks as
+     * Nemcon itself does, because an application's use outside a transaction resets the server's timeouts.
+     */
     static long statementsOf(DataSource pool) throws SQLException {
-        return sum(pool, SESSION_STATUS + STATEMENTS);
+        try (Connection connection = OwnStatements.connect(pool);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(SESSION_STATUS + STATEMENTS)) {
+            long sum = 0;
+            while (rows.next()) {
+                sum += rows.getLong(2);
+            }
+            return sum;
+        }
     }
 
     long statementsOfAllSessions() throws SQLException {

@@ -150,10 +150,11 @@ class InnoDbCostIT {
         }
     }
 
+    /** Two statements set and restore the timeout that frees the markers if the agent's machine vanishes. */
     @Test
     void thePurgeOfAThousandMarkers() throws Exception {
-        assertPurge(mySql, "('%s-%s', 'C', 1)", new Cost(14, 14, 1, 0));
-        assertPurge(mariaDb, "(X'%s%s', 1, 1, 1, FALSE)", new Cost(8, 8, 1, 0));
+        assertPurge(mySql, "('%s-%s', 'C', 1)", new Cost(16, 16, 1, 0));
+        assertPurge(mariaDb, "(X'%s%s', 1, 1, 1, FALSE)", new Cost(10, 10, 1, 0));
     }
 
     private static void assertCommit(BankServer server, String options, Work work, Cost budget) throws Exception {
