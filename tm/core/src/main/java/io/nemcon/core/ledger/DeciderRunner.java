@@ -239,6 +239,19 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     }
 
     @Override
+    public Result counted(DeciderCommand.Counted command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        Resources.Resource resource = ledger.resources.find(command.resource());
+        boolean accepted = resource != null
+                && command.counter().session().equals(sender)
+                && ledger.incidents.setBack(resource.name) == null
+                && resource.counters.counted(command, ledger.sessions::isAlive);
+        return accepted ? new Result.Done() : new Result.NotApplicable();
+    }
+
+    @Override
     public Result settled(DeciderCommand.Settled command) {
         Result stale = new PrimaryRules(ledger).refusalOfAnswer(command.decider(), sender);
         if (stale != null) {

@@ -135,6 +135,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         if (resource != null) {
             resource.mark = 0;
             resource.reached = Resources.NOWHERE;
+            resource.counters.forgetSteps();
         }
         OutcomePruning.scanAgain(ledger);
         for (Session session : ledger.sessions.all()) {

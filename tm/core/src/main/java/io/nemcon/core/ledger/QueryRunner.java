@@ -10,6 +10,7 @@ import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.Decision;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
@@ -45,6 +46,12 @@ final class QueryRunner {
                     .toList());
         } else if (query instanceof DeciderQuery.Servers question) {
             return new PrimaryRules(ledger).servers(question.resource(), question.agent());
+        } else if (query instanceof DeciderQuery.Counters question) {
+            Resources.Resource resource = ledger.resources.find(question.resource());
+            return resource == null || resource.counters.isEmpty()
+                    ? new Answer.PrimaryAnswer.Counters(
+                            ledger.version >= LedgerVersions.WITH_COUNTERS, List.of(), List.of())
+                    : resource.counters.answer(ledger.sessions::isAlive);
         } else if (query instanceof DeciderQuery.Aliases) {
             return new PrimaryRules(ledger).aliases();
         } else if (query instanceof Query.Sessions) {

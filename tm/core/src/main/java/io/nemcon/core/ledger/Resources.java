@@ -62,6 +62,8 @@ final class Resources {
 
         final PrimaryBinding binding = new PrimaryBinding();
 
+        final CommitCounters counters = new CommitCounters();
+
         Resource(ResourceName name) {
             this.name = name;
         }
@@ -192,6 +194,7 @@ final class Resources {
             resource.reportsOwed.forEach(hash::add);
             resource.review.hashInto(hash);
             resource.binding.hashInto(hash);
+            resource.counters.hashInto(hash);
             if (!resource.reached.equals(NOWHERE)) {
                 hash.add(resource.reached.timeline()).add(resource.reached.position());
             }

@@ -48,6 +48,8 @@ public final class Restoration {
             backup.locks.sessionEnded(session.id, EndReason.GROUP_RESTORED, backup.newId(), backup.timeMs);
             new Expiry(backup).sessionEnded(session, EndReason.GROUP_RESTORED);
         }
+        // Their rows may have been deleted since the backup.
+        backup.resources.all().forEach(resource -> resource.counters.forgetSteps());
         new ForeignInstances(backup).removeAll(Source.ZOOKEEPER);
         return backup;
     }

@@ -40,6 +40,11 @@ final class SessionTable {
         return byId.values().stream().filter(Session::alive).toList();
     }
 
+    boolean isAlive(SessionId id) {
+        Session session = find(id);
+        return session != null && session.alive();
+    }
+
     int aliveCount() {
         return aliveByKey.size();
     }

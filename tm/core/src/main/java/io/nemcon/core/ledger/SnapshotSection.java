@@ -100,6 +100,23 @@ enum SnapshotSection {
         void read(ByteReader in, Ledger ledger) {
             ledger.resources.all().forEach(resource -> resource.binding.readFrom(in));
         }
+    },
+
+    COMMIT_COUNTERS {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.resources.all().stream().anyMatch(resource -> !resource.counters.isEmpty());
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.counters.writeTo(out));
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.counters.readFrom(in));
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

@@ -9,6 +9,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The ledger's answer to a {@link Query}. */
@@ -497,6 +498,61 @@ public sealed interface Answer
                 return servers.stream()
                         .anyMatch(server ->
                                 server.role() == Role.REFUSED && server.id().equals(id));
+            }
+        }
+
+        /**
+         * One step of a commit counter. A process has a row in each database to which it commits branches, and raises it
+         * after checking that those commits are there. A database in which the row is lower has lost commits.
+         *
+         * @param session of the process
+         * @param table a checksum of the counter table's name, which may differ between the users of one database
+         * @param database the random id that is stored in that table
+         * @param server a checksum of the server's id; 0 if that is unknown
+         * @param writer the key of the row
+         * @param steps its value; 0 if it no longer counts, because an operator has accepted the database as it is
+         */
+        record Counter(SessionId session, long table, long database, long server, long writer, long steps) {
+
+            public Counter withSteps(long value) {
+                return new Counter(session, table, database, server, writer, value);
+            }
+
+            public ByteWriter writeTo(ByteWriter out) {
+                return out.writeVar(session.index())
+                        .writeLong(table)
+                        .writeLong(database)
+                        .writeLong(server)
+                        .writeLong(writer)
+                        .writeLong(steps);
+            }
+
+            public static Counter readFrom(ByteReader in) {
+                return new Counter(
+                        new SessionId(in.readVar()),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong());
+            }
+        }
+
+        /**
+         * Answers {@link DeciderQuery.Counters}.
+         *
+         * @param supported whether the ledger's version keeps counters
+         */
+        record Counters(boolean supported, List<Counter> ofLivingSessions, List<Counter> ofEndedSessions)
+                implements PrimaryAnswer {
+            public Counters {
+                ofLivingSessions = List.copyOf(ofLivingSessions);
+                ofEndedSessions = List.copyOf(ofEndedSessions);
+            }
+
+            public List<Counter> all() {
+                return Stream.concat(ofLivingSessions.stream(), ofEndedSessions.stream())
+                        .toList();
             }
         }
 

@@ -38,7 +38,7 @@ public final class AnswerCodec {
     private static final int LOG_POSITION = 15;
     private static final int GROUP = 40;
     private static final int AGENTS = 41;
-    private static final int CLEARANCES = 42; // 43 and 44 are in PrimaryCodec
+    private static final int CLEARANCES = 42; // 43 to 45 are in PrimaryCodec
 
     private AnswerCodec() {}
 
@@ -131,7 +131,7 @@ public final class AnswerCodec {
             case GROUP -> new Answer.Group(new GroupId(in.readLong()), in.readInt());
             case AGENTS -> new Answer.Agents(readList(in, AnswerCodec::readAgent));
             case CLEARANCES -> new Answer.Clearances(readList(in, from -> Enums.read(from, Clearance.values())));
-            case PrimaryCodec.SERVERS, PrimaryCodec.ALIASES -> PrimaryCodec.read(tag, in);
+            case PrimaryCodec.SERVERS, PrimaryCodec.ALIASES, PrimaryCodec.COUNTERS -> PrimaryCodec.read(tag, in);
             case LOG_POSITION -> new Answer.LogPosition(in.readLong(), in.readLong());
             case DECIDERS -> new Answer.Deciders(DeciderCodec.readResources(in), DeciderCodec.readResources(in));
             case AUDIT -> new Answer.Audit(in.readBoolean(), readList(in, OperatorRows::readAudit), in.readBoolean());

@@ -138,6 +138,7 @@ public final class CommandCodec {
                     DeciderCodec.KEEPS_LOCKS,
                     DeciderCodec.USED_DATABASES,
                     DeciderCodec.SERVER_FOUND,
+                    DeciderCodec.COUNTED,
                     DeciderCodec.LOOKED_THROUGH -> new Command.FromSession(readHeader(in), DeciderCodec.read(tag, in));
             case EXPIRE_INSTANCES -> new Command.ExpireInstances();
             case UPDATE_FOREIGN -> RegistryCodec.readForeign(in);

@@ -7,6 +7,7 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -27,6 +28,7 @@ final class DeciderCodec {
     static final int REACHED = 70;
     static final int USED_DATABASES = 71;
     static final int SERVER_FOUND = 72;
+    static final int COUNTED = 73;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -37,6 +39,7 @@ final class DeciderCodec {
     static final int LOG_POSITION = 23;
     static final int SERVERS = 44;
     static final int ALIASES = 45;
+    static final int COUNTERS = 46;
 
     private DeciderCodec() {}
 
@@ -55,6 +58,8 @@ final class DeciderCodec {
             return USED_DATABASES;
         } else if (command instanceof DeciderCommand.ServerFound) {
             return SERVER_FOUND;
+        } else if (command instanceof DeciderCommand.Counted) {
+            return COUNTED;
         } else if (command instanceof DeciderCommand.Settle settle) {
             return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
         }
@@ -94,6 +99,12 @@ final class DeciderCodec {
                         in.readString(),
                         in.readVar(),
                         Enums.read(in, DeciderCommand.ServerFound.Kind.values()));
+            case COUNTED ->
+                new DeciderCommand.Counted(
+                        new ResourceName(in.readString()),
+                        PrimaryAnswer.Counter.readFrom(in),
+                        in.readBoolean(),
+                        readList(in, DeciderCommand.Counted.COUNTERS_MAX, ByteReader::readLong));
             case KEEPS_LOCKS -> new DeciderCommand.KeepsLocks(readResources(in));
             case LOOKED_THROUGH -> new DeciderCommand.LookedThrough(new ResourceName(in.readString()), readGtrids(in));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known command about last resources");
@@ -119,6 +130,8 @@ final class DeciderCodec {
             }
         } else if (query instanceof DeciderQuery.Aliases) {
             out.writeByte(ALIASES);
+        } else if (query instanceof DeciderQuery.Counters question) {
+            out.writeByte(COUNTERS).writeString(question.resource().value());
         }
     }
 
@@ -131,6 +144,7 @@ final class DeciderCodec {
             case SERVERS ->
                 new DeciderQuery.Servers(
                         new ResourceName(in.readString()), in.readBoolean() ? new SessionId(in.readVar()) : null);
+            case COUNTERS -> new DeciderQuery.Counters(new ResourceName(in.readString()));
             case ALIASES -> new DeciderQuery.Aliases();
             default -> new DeciderQuery.DecidersOf(Gtrid.readFrom(in));
         };
@@ -260,6 +274,15 @@ final class DeciderCodec {
         public ByteWriter serverFound(DeciderCommand.ServerFound command) {
             out.writeString(command.resource().value()).writeString(command.server());
             Enums.write(out.writeVar(command.version()), command.kind());
+            return out;
+        }
+
+        @Override
+        public ByteWriter counted(DeciderCommand.Counted command) {
+            command.counter()
+                    .writeTo(out.writeString(command.resource().value()))
+                    .writeBoolean(command.first());
+            AnswerCodec.writeList(out, command.verified(), ByteWriter::writeLong);
             return out;
         }
 

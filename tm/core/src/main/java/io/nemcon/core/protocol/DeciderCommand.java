@@ -300,6 +300,30 @@ public sealed interface DeciderCommand extends SessionCommand {
     }
 
     /**
+     * Reports a durable step of the sender's commit counter. Answered with NotApplicable if the ledger does not go on with
+     * this row, so that the sender has to begin another.
+     *
+     * @param first whether the row is new. It replaces the sender's former row
+     * @param verified the rows of ended sessions that the transaction of a first step has found intact. The new row stands
+     *     for them, so the ledger forgets them
+     */
+    record Counted(ResourceName resource, PrimaryAnswer.Counter counter, boolean first, List<Long> verified)
+            implements DeciderCommand {
+
+        /** Commit counters that are kept for one resource. Beyond it, the one with the oldest step is forgotten. */
+        public static final int COUNTERS_MAX = 1_000;
+
+        public Counted {
+            verified = List.copyOf(verified);
+        }
+
+        @Override
+        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
+            return visitor.counted(this);
+        }
+    }
+
+    /**
      * A transaction that was committed by a database's own decision.
      *
      * @param left its branches that are not known to be committed, for agents to finish
@@ -336,6 +360,11 @@ public sealed interface DeciderCommand extends SessionCommand {
 
         /** Has a default, because this interface was released without it. */
         default R serverFound(ServerFound command) {
+            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
+        }
+
+        /** Has a default, because this interface was released without it. */
+        default R counted(Counted command) {
             throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
         }
     }

@@ -41,6 +41,9 @@ public sealed interface DeciderQuery extends Query {
      */
     record Servers(ResourceName resource, @Nullable SessionId agent) implements DeciderQuery {}
 
+    /** Asks for the commit counters of a resource. Answered with {@link PrimaryAnswer.Counters}. */
+    record Counters(ResourceName resource) implements DeciderQuery {}
+
     /** Asks which databases have a standalone agent only under another name. Answered with {@link PrimaryAnswer.Aliases}. */
     record Aliases() implements DeciderQuery {}
 }

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
  * 14  committed branches that are prepared in a restored database are held until an operator has said what was
  *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
  *     database server ({@link DeciderCommand.ServerFound}); it may be removed while sessions that have closed it are
- *     alive
+ *     alive; commit counters ({@link DeciderCommand.Counted})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -128,6 +128,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a resource is bound to one database server, so that a copy is refused. */
     public static final int WITH_PRIMARIES = 14;
 
+    /** Since this version the ledger keeps the commit counters of databases. */
+    public static final int WITH_COUNTERS = 14;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
 
@@ -159,6 +162,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (request.body() instanceof DeciderCommand.ServerFound) {
             return WITH_PRIMARIES;
+        }
+        if (request.body() instanceof DeciderCommand.Counted) {
+            return WITH_COUNTERS;
         }
         if (request.body() instanceof DeciderCommand.UsedDatabases) {
             return WITH_USED_DATABASES;

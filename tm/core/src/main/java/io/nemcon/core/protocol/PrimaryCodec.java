@@ -5,6 +5,7 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Alias;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Duty;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Server;
 
@@ -13,6 +14,7 @@ final class PrimaryCodec {
 
     static final int SERVERS = 43;
     static final int ALIASES = 44;
+    static final int COUNTERS = 45;
 
     private PrimaryCodec() {}
 
@@ -21,6 +23,10 @@ final class PrimaryCodec {
             out.writeByte(SERVERS).writeBoolean(known.bindable()).writeVar(known.version());
             AnswerCodec.writeList(out, known.servers(), (to, server) -> server.writeTo(to));
             Enums.write(out.writeVar(known.agentsAwaited()), known.duty());
+        } else if (answer instanceof PrimaryAnswer.Counters counters) {
+            out.writeByte(COUNTERS).writeBoolean(counters.supported());
+            AnswerCodec.writeList(out, counters.ofLivingSessions(), (to, counter) -> counter.writeTo(to));
+            AnswerCodec.writeList(out, counters.ofEndedSessions(), (to, counter) -> counter.writeTo(to));
         } else if (answer instanceof PrimaryAnswer.Aliases found) {
             AnswerCodec.writeList(out.writeByte(ALIASES), found.aliases(), (to, alias) -> to.writeString(
                             alias.recovered().value())
@@ -29,6 +35,12 @@ final class PrimaryCodec {
     }
 
     static PrimaryAnswer read(int tag, ByteReader in) {
+        if (tag == COUNTERS) {
+            return new PrimaryAnswer.Counters(
+                    in.readBoolean(),
+                    AnswerCodec.readList(in, Counter::readFrom),
+                    AnswerCodec.readList(in, Counter::readFrom));
+        }
         if (tag == ALIASES) {
             return new PrimaryAnswer.Aliases(AnswerCodec.readList(
                     in, from -> new Alias(new ResourceName(from.readString()), new ResourceName(from.readString()))));

@@ -154,6 +154,7 @@ public final class QueryCodec {
                         DeciderCodec.REPORTS_AWAITED,
                         DeciderCodec.SERVERS,
                         DeciderCodec.ALIASES,
+                        DeciderCodec.COUNTERS,
                         DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
                 case RestoreCodec.UNFINISHED_WHILE_HELD, RestoreCodec.MAY_COMMIT -> RestoreCodec.read(tag, in);
                 default -> decodeOperators(tag, in);

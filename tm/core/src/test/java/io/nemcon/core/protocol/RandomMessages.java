@@ -96,8 +96,13 @@ final class RandomMessages {
         };
     }
 
+    private PrimaryAnswer.Counter counter() {
+        return new PrimaryAnswer.Counter(session(), random.nextLong(), number(), random.nextLong(), number(), number());
+    }
+
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(11)) {
+            case 10 -> new DeciderCommand.Counted(resource(), counter(), random.nextBoolean(), list(4, this::number));
             case 9 ->
                 new DeciderCommand.ServerFound(
                         resource(), "s" + text(199), number(), any(DeciderCommand.ServerFound.Kind.values()));
@@ -253,7 +258,8 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(31)) {
+        return switch (random.nextInt(32)) {
+            case 31 -> new DeciderQuery.Counters(resource());
             case 29 -> new DeciderQuery.Servers(resource(), random.nextBoolean() ? null : session());
             case 30 -> new DeciderQuery.Aliases();
             case 27 -> new RestoreQuery.UnfinishedWhileHeld(resource());
@@ -292,7 +298,8 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(23)) {
+        return switch (random.nextInt(24)) {
+            case 23 -> new PrimaryAnswer.Counters(random.nextBoolean(), list(3, this::counter), list(3, this::counter));
             case 21 ->
                 new PrimaryAnswer.Servers(
                         random.nextBoolean(),

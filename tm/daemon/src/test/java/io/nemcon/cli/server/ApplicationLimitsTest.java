@@ -12,6 +12,7 @@ import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.ledger.Ownership;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
@@ -184,6 +185,7 @@ class ApplicationLimitsTest {
                 new DeciderCommand.DecidesIn(List.of(ORDERS)),
                 new DeciderCommand.Admitted(ORDERS, 1, 1),
                 new DeciderCommand.Reached(ORDERS, 1, 1),
+                new DeciderCommand.Counted(ORDERS, new Counter(new SessionId(1), 1, 1, 1, 1, 1), true, List.of()),
                 new DeciderCommand.ServerFound(ORDERS, "a server", 0, DeciderCommand.ServerFound.Kind.CLAIM),
                 new DeciderCommand.Unreported(ORDERS, shop.session, List.of()),
                 new DeciderCommand.Settle(ORDERS, List.of(gtrid)),

@@ -177,6 +177,7 @@ class WireRolesTest {
                         new DeciderQuery.ReportsOwed(orders),
                         new DeciderQuery.ReportsAwaited(orders),
                         new DeciderQuery.LogPosition(orders),
+                        new DeciderQuery.Counters(orders),
                         new DeciderQuery.Servers(orders, session),
                         new RestoreQuery.UnfinishedWhileHeld(orders),
                         new RestoreQuery.MayCommit(orders, List.of()),

@@ -118,6 +118,7 @@ public final class Changes {
                 || request instanceof DeciderCommand.DecidesIn
                 || request instanceof DeciderCommand.Admitted
                 || request instanceof DeciderCommand.Unreported
+                || request instanceof DeciderCommand.Counted
                 || request instanceof DeciderCommand.Reached) {
             return NOTHING; // most of them renew something; effects tell of changed instances
         } else if (request instanceof LockCommand && !(request instanceof LockCommand.Announce)) {

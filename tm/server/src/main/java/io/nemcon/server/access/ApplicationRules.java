@@ -77,6 +77,8 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
             may.requireResource(about.resource());
         } else if (query instanceof DeciderQuery.Servers about) {
             may.requireResource(about.resource());
+        } else if (query instanceof DeciderQuery.Counters about) {
+            may.requireResource(about.resource());
         } else if (query instanceof DeciderQuery.LogPosition about) {
             may.requireResource(about.resource());
         }

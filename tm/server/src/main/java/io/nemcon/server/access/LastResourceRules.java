@@ -42,6 +42,12 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
     }
 
     @Override
+    public SessionCommand counted(DeciderCommand.Counted command) {
+        may.requireResource(command.resource());
+        return command;
+    }
+
+    @Override
     public SessionCommand reached(DeciderCommand.Reached command) {
         may.requireResource(command.resource());
         return command;

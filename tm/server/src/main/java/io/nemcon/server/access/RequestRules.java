@@ -77,6 +77,7 @@ public final class RequestRules {
             Map.entry(DeciderQuery.ReportsAwaited.class, EVERYBODY),
             Map.entry(DeciderQuery.LogPosition.class, EVERYBODY),
             Map.entry(DeciderQuery.Servers.class, EVERYBODY),
+            Map.entry(DeciderQuery.Counters.class, EVERYBODY),
             Map.entry(DeciderQuery.Aliases.class, READERS),
             Map.entry(RestoreQuery.UnfinishedWhileHeld.class, EVERYBODY),
             Map.entry(RestoreQuery.MayCommit.class, EVERYBODY),
