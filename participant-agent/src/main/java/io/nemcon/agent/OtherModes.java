@@ -32,7 +32,12 @@ public interface OtherModes {
         return "";
     }
 
-    /** Returns the probe for lost last resource commits; null if the resource's own restore check is enough. */
+    /**
+     * Not called.
+     *
+     * @deprecated commit counters show lost commits of every mode
+     */
+    @Deprecated
     default @Nullable Position<ResourceUnreachableException> evidenceOfDecisions() throws ResourceUnreachableException {
         return null;
     }

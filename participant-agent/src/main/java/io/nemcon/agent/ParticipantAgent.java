@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -159,13 +160,22 @@ public final class ParticipantAgent implements AutoCloseable {
      */
     public <X extends Exception> String refusal(ResourceName resource, Position<X> position, ServerQuestion<X> server)
             throws X {
+        ResourceAgent agent = agents.get(resource);
         try {
             CoordinatorCalls coordinator = position.showsLostCommits()
                     ? new CoordinatorCalls(port)
                     : new CoordinatorCalls(port, IDENTITY_CHECK_TIMEOUT_MS);
             return new RestoreDetector(coordinator, port, RestoreDetector.COMMIT_REPORTS_TIMEOUT)
                     .checkResource(
-                            resource, position, new PrimaryCheck<>(port, coordinator, resource, server, () -> {}))
+                            resource,
+                            position,
+                            new PrimaryCheck<>(port, coordinator, resource, server, () -> {}),
+                            new CounterCheck<>(
+                                    port,
+                                    coordinator,
+                                    resource,
+                                    position,
+                                    agent == null ? null : agent.commitCounter()))
                     .refusalReason();
         } catch (GroupUnreachableException unreachable) {
             if (!position.showsLostCommits()) {
@@ -264,6 +274,10 @@ public final class ParticipantAgent implements AutoCloseable {
     /** Stops all agents. The coordinator notices this when the client's session ends. */
     @Override
     public void close() {
+        agents.values().stream()
+                .map(ResourceAgent::commitCounter)
+                .filter(Objects::nonNull)
+                .forEach(CommitCounter::beginClose);
         agents.values().forEach(ResourceAgent::close);
         agents.clear();
         synchronized (agents) {

@@ -24,6 +24,8 @@ final class PrimaryWatch {
     /** Reports that are sent in a row while the servers keep changing. The agent's next poll resumes them. */
     private static final int ATTEMPTS_MAX = 5;
 
+    private static final int LOOKS_MAX = 2;
+
     /** The interval at which an agent asks again while the group is too old to bind resources. */
     private static final long RETRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -108,12 +110,15 @@ final class PrimaryWatch {
         return !checked.isEmpty() && !checked.equals(now);
     }
 
+    /** A broken connection says nothing about its server, so a new one has to fail too. */
     private String look() {
-        try {
-            return resource.server();
-        } catch (ResourceUnreachableException gone) {
-            LOG.debug("resource {}: its server did not say whether it still accepts writes", resource.name(), gone);
-            return "";
+        for (int left = LOOKS_MAX; left > 0; left--) {
+            try {
+                return resource.server();
+            } catch (ResourceUnreachableException gone) {
+                LOG.debug("resource {}: its server did not say whether it still accepts writes", resource.name(), gone);
+            }
         }
+        return "";
     }
 }

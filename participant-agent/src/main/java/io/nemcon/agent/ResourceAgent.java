@@ -1,5 +1,7 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.CountedDatabase;
+import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -65,6 +67,12 @@ final class ResourceAgent implements AutoCloseable {
      */
     private static final long PURGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /**
+     * How long a purge waits after the server may have changed, so that applications can look for the markers of their last
+     * commits first. Those are old enough to be purged if the server was down for long.
+     */
+    private static final long PURGE_DELAY_AFTER_CONNECT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /** Minimum time between two counts of the prepared transactions. */
     private static final long PREPARED_COUNT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(ScanPace.INTERVAL_MS);
 
@@ -103,6 +111,9 @@ final class ResourceAgent implements AutoCloseable {
     private final RestoreHolds holds;
     private final OtherLedgerCheck otherLedgerCheck;
     private final PrimaryWatch primaryWatch;
+
+    /** Null unless an application in this process commits to the database. */
+    private final @Nullable CommitCounter commitCounter;
 
     /** Supplies the sequence numbers of this agent's registration and deregistration requests. */
     private final LongSupplier registrationSequence;
@@ -167,6 +178,11 @@ final class ResourceAgent implements AutoCloseable {
     /** Whether the database still has to be checked for a restore to an earlier state. Agent thread only. */
     private boolean restoreCheckPending;
 
+    /** Whether the connection may lead to another server than at the last restore check. Agent thread only. */
+    private boolean reconnected;
+
+    private long noPurgeBeforeNanos;
+
     /** Whether a restore or replacement of this database can be detected at all. Agent thread only. */
     private boolean restoreCheckSupported;
 
@@ -205,6 +221,7 @@ final class ResourceAgent implements AutoCloseable {
         this.healthReporter = new ResourceReporter(port);
         this.redoShipping = RedoShippingWorker.of(port, resource, () -> active, health);
         this.lastPurgeNanos = host.nanoTime() - PURGE_INTERVAL_NANOS;
+        this.noPurgeBeforeNanos = host.nanoTime();
         this.lastPreparedCountNanos = host.nanoTime() - PREPARED_COUNT_INTERVAL_NANOS;
         this.lastStandbyScanNanos = host.nanoTime() - STANDBY_SCAN_INTERVAL_NANOS;
         this.scanPace = new ScanPace(host);
@@ -213,6 +230,10 @@ final class ResourceAgent implements AutoCloseable {
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
         this.otherLedgerCheck = new OtherLedgerCheck(port, resource);
         this.primaryWatch = new PrimaryWatch(port, coordinator, resource);
+        CountedDatabase counted = resource instanceof CounterReader.Owner<?> owner
+                ? owner.counters().countedDatabase()
+                : null;
+        this.commitCounter = counted == null ? null : new CommitCounter(port, resource.name(), counted, threads);
         this.job = threads.addJob(this::run);
     }
 
@@ -230,6 +251,14 @@ final class ResourceAgent implements AutoCloseable {
         if (redoShipping != null) {
             redoShipping.start();
         }
+        if (commitCounter != null) {
+            commitCounter.start();
+        }
+    }
+
+    @Nullable
+    CommitCounter commitCounter() {
+        return commitCounter;
     }
 
     /** Starts the next round at once, because the coordinator has sent a notification. Never blocks. */
@@ -332,6 +361,9 @@ final class ResourceAgent implements AutoCloseable {
             long incident = new RestoreDetector(coordinator, port).findOpenRestoreIncident(resource.name());
             if (incident != 0) {
                 suspendingIncidentId = incident;
+                if (commitCounter != null) {
+                    commitCounter.lossIsKnown();
+                }
             }
             if (!stepDownReason.isEmpty() && mustStaySteppedDown()) {
                 return STEP_DOWN_RECHECK_INTERVAL_MS;
@@ -425,7 +457,7 @@ final class ResourceAgent implements AutoCloseable {
 
     /** This may open the connection, whose restore check must not be lost. */
     private void reportOnPrimary() throws GroupUnreachableException, InterruptedException {
-        restoreCheckPending |= resource.tellsServer() && resource.mayBeSetBack();
+        reconnected |= resource.tellsServer() && resource.mayBeSetBack();
         if (primaryWatch.report()) {
             restoreCheckPending |= restoreCheckSupported;
             if (!active && !substitutingForActiveAgent) {
@@ -631,7 +663,8 @@ final class ResourceAgent implements AutoCloseable {
      */
     private RestoreDetector.Finding runRestoreCheckIfNeeded()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        restoreCheckPending |= resource.mayBeSetBack();
+        reconnected |= resource.mayBeSetBack();
+        restoreCheckPending |= reconnected;
         restoreCheckSupported |= restoreCheckPending;
         if (!restoreCheckPending) {
             return RestoreDetector.Finding.OK;
@@ -642,12 +675,13 @@ final class ResourceAgent implements AutoCloseable {
         }
         PrimaryCheck<ResourceUnreachableException> primary = primaryWatch.newCheck();
         RestoreDetector detector = new RestoreDetector(coordinator, port);
-        RestoreDetector.Finding found = detector.checkResource(resource.name(), position, primary);
-        Position<ResourceUnreachableException> decisions =
-                found.refusalReason().isEmpty() ? resource.otherModes().evidenceOfDecisions() : null;
-        if (decisions != null) {
-            found = detector.checkResource(resource.name(), decisions, primary);
+        CounterCheck<ResourceUnreachableException> counters =
+                new CounterCheck<>(port, coordinator, resource.name(), resource, commitCounter);
+        RestoreDetector.Finding found = detector.checkResource(resource.name(), position, primary, counters);
+        if (reconnected && counters.foundLivingWriter()) {
+            noPurgeBeforeNanos = host.nanoTime() + PURGE_DELAY_AFTER_CONNECT_NANOS;
         }
+        reconnected = false;
         primaryWatch.onChecked(primary);
         identityMismatch = found.identityMismatch();
         restoreCheckPending = !identityMismatch.isEmpty();
@@ -769,7 +803,9 @@ final class ResourceAgent implements AutoCloseable {
     private boolean purgeIfDue(RecoveryRound round)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         long nowNanos = host.nanoTime();
-        if (markerPurge == null || !isDue(lastPurgeNanos, PURGE_INTERVAL_NANOS, round)) {
+        if (markerPurge == null
+                || nowNanos - noPurgeBeforeNanos < 0
+                || !isDue(lastPurgeNanos, PURGE_INTERVAL_NANOS, round)) {
             return false;
         }
         boolean more = purgeObsoleteRecords(markerPurge);
@@ -794,6 +830,9 @@ final class ResourceAgent implements AutoCloseable {
     /** Stops the agent. Waits at most a few seconds for a running driver call, which is never interrupted. */
     @Override
     public void close() {
+        if (commitCounter != null) {
+            commitCounter.close();
+        }
         closed = true;
         CompletableFuture<Void> stopped = job.cancel();
         try {

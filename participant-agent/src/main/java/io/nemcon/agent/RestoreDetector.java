@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * Checks that a resource is still the database that the coordinator has recorded, and was not restored to an earlier
  * state. Thread-safe.
  *
- * <p>A branch's commit marker is a transaction number of its database, and the coordinator keeps the highest number of
+ * <p>Every database is checked by its commit counters ({@link CommitCounter}). Some have transaction numbers as well. Then
+ * a branch's commit marker is such a number, and the coordinator keeps the highest number of
  * all branches that it decided to commit: the high-water mark. A database whose next number is not above this mark is
  * in an earlier state, because a backup was restored or a lagging replica took over.
  *
@@ -87,16 +88,17 @@ final class RestoreDetector {
      * @param position read after the coordinator has responded
      * @param primary runs before anything is recorded or reported, because a copy must not speak for its original
      */
-    <X extends Exception> Finding checkResource(ResourceName resource, Position<X> position, PrimaryCheck<X> primary)
+    <X extends Exception> Finding checkResource(
+            ResourceName resource, Position<X> position, PrimaryCheck<X> primary, CounterCheck<X> counters)
             throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // No other process uses an embedded ledger, so a different database under this name does no harm.
             String unnumberedMismatch = embedded
                     ? ""
-                    : findIdentityMismatch(resource, position, primary, true, false)
+                    : findIdentityMismatch(resource, position, primary, counters, true, false)
                             .reason();
-            return unnumberedMismatch.isEmpty() && position.showsLostCommits()
-                    ? checkForLostCommits(resource, position)
+            return unnumberedMismatch.isEmpty() && (position.showsLostCommits() || counters.isPossible())
+                    ? checkForLostCommits(resource, position, counters)
                     : new Finding(unnumberedMismatch, "");
         }
         coordinator.reportCommits(); // These commits raise the coordinator's high-water mark.
@@ -104,7 +106,8 @@ final class RestoreDetector {
         long serverIncarnation = position.run();
         long number = position.take();
         boolean aboveHighWaterMark = number > standing.mark();
-        Mismatch mismatch = findIdentityMismatch(resource, position, primary, aboveHighWaterMark, standing.mark() == 0);
+        Mismatch mismatch =
+                findIdentityMismatch(resource, position, primary, counters, aboveHighWaterMark, standing.mark() == 0);
         if (!mismatch.reason().isEmpty()) {
             return mismatch.isUnrelated() && position.goesOnAsStranger(mismatch.reason())
                     ? Finding.OK
@@ -114,7 +117,7 @@ final class RestoreDetector {
         boolean ok = incident == 0;
         if (ok) {
             String evidence = aboveHighWaterMark
-                    ? findLostCommitEvidence(resource, position)
+                    ? findLostCommitEvidence(resource, position, counters)
                     : describeMissingTransactions(number, standing.mark());
             ok = evidence.isEmpty();
             incident = ok ? 0 : openRestoreIncident(resource, evidence);
@@ -138,14 +141,12 @@ final class RestoreDetector {
     }
 
     /** Checks a database that has no transaction numbers, but shows whether it has a certain commit. */
-    private <X extends Exception> Finding checkForLostCommits(ResourceName resource, Position<X> position)
+    private <X extends Exception> Finding checkForLostCommits(
+            ResourceName resource, Position<X> position, CounterCheck<X> counters)
             throws X, GroupUnreachableException, InterruptedException {
-        // Reports this process's pending commits first, together with their log positions, because an agent learns
-        // those positions only from the coordinator.
-        coordinator.reportCommits();
         long incident = findOpenRestoreIncident(resource);
         if (incident == 0) {
-            String evidence = findLostCommitEvidence(resource, position);
+            String evidence = findLostCommitEvidence(resource, position, counters);
             if (evidence.isEmpty()) {
                 return Finding.OK;
             }
@@ -158,19 +159,20 @@ final class RestoreDetector {
     }
 
     /** Returns evidence other than transaction numbers that the database lacks commits; empty if there is none. */
-    private <X extends Exception> String findLostCommitEvidence(ResourceName resource, Position<X> position)
+    private <X extends Exception> String findLostCommitEvidence(
+            ResourceName resource, Position<X> position, CounterCheck<X> counters)
             throws X, GroupUnreachableException, InterruptedException {
         Answer.LogPosition reached =
                 coordinator.queryIfKnown(new DeciderQuery.LogPosition(resource), Answer.LogPosition.class);
-        String localEvidence = position.lostCommits();
-        if (reached == null) {
-            return localEvidence;
+        String evidence = position.lostCommits();
+        if (reached != null) {
+            position.reportCommitsTo(
+                    (timeline, at) -> port.reportLater(new DeciderCommand.Reached(resource, timeline, at)));
+            if (evidence.isEmpty() && reached.timeline() != 0) {
+                evidence = position.lostCommit(reached.timeline(), reached.position());
+            }
         }
-        position.reportCommitsTo(
-                (timeline, at) -> port.reportLater(new DeciderCommand.Reached(resource, timeline, at)));
-        return localEvidence.isEmpty() && reached.timeline() != 0
-                ? position.lostCommit(reached.timeline(), reached.position())
-                : localEvidence;
+        return evidence.isEmpty() ? counters.findLoss() : evidence;
     }
 
     /**
@@ -229,6 +231,7 @@ final class RestoreDetector {
             ResourceName resource,
             Position<X> position,
             PrimaryCheck<X> primary,
+            CounterCheck<X> counters,
             boolean aboveHighWaterMark,
             boolean hasNoCommits)
             throws X, GroupUnreachableException, InterruptedException {
@@ -241,7 +244,8 @@ final class RestoreDetector {
         Result result = recordOrCompareIdentity(resource, database, mayRecord ? "" : database);
         if (result instanceof Result.OtherDatabase other) {
             boolean related = aboveHighWaterMark
-                    ? position.succeeds(other.known()) || hasNoCommits && isReplaceable(resource)
+                    ? position.succeeds(other.known()) && !counters.lacksStoredId(other.known(), database)
+                            || hasNoCommits && isReplaceable(resource)
                     : position.isRestoredFrom(other.known());
             if (!related) {
                 position.timelinesTaken();

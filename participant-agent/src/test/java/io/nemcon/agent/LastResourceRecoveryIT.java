@@ -285,7 +285,11 @@ class LastResourceRecoveryIT {
         PrimaryCheck<RuntimeException> anyServer =
                 new PrimaryCheck<>(ordersProcess, coordinator, orders.name(), () -> "", () -> {});
 
-        assertThat(check.checkResource(orders.name(), new RestartedServer(7), anyServer)
+        assertThat(check.checkResource(
+                                orders.name(),
+                                new RestartedServer(7),
+                                anyServer,
+                                new CounterCheck<>(ordersProcess, coordinator, orders.name(), orders, null))
                         .refusalReason())
                 .isEmpty();
         assertThat(lastResourcesAwaitedByOrders()).containsExactly(stock.name());

@@ -1,5 +1,5 @@
 /** Parts of the agent for Nemcon's other modules, not for applications. */
-// May import: no other Nemcon package.
+// May import: core.
 @NullMarked
 package io.nemcon.agent.internal;
 

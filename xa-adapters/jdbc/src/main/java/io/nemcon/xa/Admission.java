@@ -1,9 +1,13 @@
 package io.nemcon.xa;
 
+import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.failover.CommitMarkers;
+import io.nemcon.xa.failover.CommitWatch;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.FailoverMonitor;
 import io.nemcon.xa.failover.PrimaryServer;
@@ -16,20 +20,26 @@ import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the use of a restarted database until the group has confirmed that it is no copy and was not set back to an
  * older state, and again if an incident says so later.
- * Costs one query for each connection of the pool, and one request to the group for each start of the server.
+ * Asks each new connection of the pool for its server, and the group once for each start of that server.
  * Behind a pooler it costs one query for each use of a connection. Thread-safe.
  */
 final class Admission {
 
     /** SQLSTATE "operator intervention": the database takes no work now. */
     static final String REFUSED = "57000";
+
+    private static final Pattern IN_MEMORY = Pattern.compile("jdbc:\\w+:(mem|memory):.*|.*:memory:.*", Pattern.DOTALL);
+
+    private static final String COPY_NOT_NOTICED =
+            "A copy of this database on another server is not refused, because the"
+                    + " server does not tell this user when it was started.";
 
     /** How long a refusal is remembered, so that retries do not ask the group each time. */
     private static final long REFUSED_FOR_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,8 +51,13 @@ final class Admission {
     /** Null if the database's adapter notices failovers by itself, or nothing does. */
     private final @Nullable FailoverMonitor monitor;
 
-    /** Why lost commits would not be noticed on the server that was admitted last; empty if nothing is known. */
-    private volatile String lostCommits = "";
+    private final CommitWatch commits;
+
+    /** Whether the database ends with its process, so that there is nothing to restore. */
+    private final boolean inMemory;
+
+    /** What would not be noticed on the server that was admitted last; empty if nothing is known. */
+    private volatile String limits = "";
 
     /**
      * What was admitted since the last suspension or change of the primary. The next one replaces it, and so has
@@ -55,7 +70,7 @@ final class Admission {
         /** The driver's own connections. */
         final ConnectionMap<Boolean> connections = new ConnectionMap<>();
 
-        volatile String incarnation = "";
+        volatile @Nullable String incarnation;
 
         Admitted(long suspension, long primaryChanges) {
             this.suspension = suspension;
@@ -73,7 +88,11 @@ final class Admission {
             ResourceName name,
             AdaptedDatabase database,
             RecoveryRegistrar registrar,
-            @Nullable FailoverMonitor monitor) {
+            @Nullable FailoverMonitor monitor,
+            CommitWatch commits,
+            boolean inMemory) {
+        this.commits = commits;
+        this.inMemory = inMemory;
         this.name = name;
         this.database = database;
         this.registrar = registrar;
@@ -85,27 +104,44 @@ final class Admission {
             AdapterSettings settings, AdaptedDatabase database, RecoveryRegistrar registrar, Connection pooled)
             throws SQLException {
         FailoverDialect dialect = LocalDialect.of(pooled) instanceof FailoverDialect.Provider provider
-                ? provider.failoverDialect(settings, pooled)
+                ? provider.failoverDialect(pooled)
                 : null;
         FailoverMonitor monitor = dialect == null ? null : new FailoverMonitor(settings.name(), dialect);
-        return new Admission(settings.name(), database, registrar, monitor);
+        CommitWatch commits = new CommitWatch(
+                CounterTable.of(pooled, settings),
+                database instanceof CommitMarkers.Owner owner ? owner.commitMarkers() : null);
+        if (!pooled.getAutoCommit()) {
+            pooled.rollback(); // A driver may have asked the server for the schema.
+        }
+        boolean inMemory =
+                IN_MEMORY.matcher(String.valueOf(pooled.getMetaData().getURL())).matches();
+        return new Admission(settings.name(), database, registrar, monitor, commits, inMemory);
     }
 
-    /** Returns why lost commits would not be noticed, as a sentence with the remedy; empty if nothing is known. */
+    /** Returns what would not be noticed on this server, as a sentence; empty if nothing is known. */
     String limits() {
-        return lostCommits;
+        return limits;
+    }
+
+    CommitWatch commits() {
+        return commits;
     }
 
     /** Has the commit of this branch remembered, so that a server which lacks it is not admitted. */
     void observe(WorkBranch branch, BranchId id, Connection pooled) throws SQLException {
-        FailoverMonitor observer = monitor;
-        if (observer != null && branch instanceof TwoPhaseBranch observed) {
-            observed.onCommit(witness -> observer.committed(pooled, id, witness));
-            if (observer.awaitsPromotion(pooled)) {
+        if (branch instanceof TwoPhaseBranch observed) {
+            observed.onCommit(inMemory ? null : commits.listenerFor(id));
+            if (monitor != null && monitor.awaitsPromotion(pooled)) {
                 observed.refuseWrites("it began while its server was read-only, before a new primary could be checked"
                         + " for lost commits; retry the transaction");
             }
         }
+    }
+
+    /** Has the group asked again before any connection is used. */
+    void checkAgain() {
+        Admitted before = admitted;
+        admitted = new Admitted(before.suspension, before.primaryChanges);
     }
 
     /**
@@ -124,8 +160,8 @@ final class Admission {
         long suspension = registrar.suspension(name);
         long primaryChanges = registrar.primaryChanges(name);
         if (known.suspension != suspension || known.primaryChanges != primaryChanges) {
-            if (monitor != null && known.suspension != suspension) {
-                monitor.lossIsKnown();
+            if (known.suspension != suspension) {
+                commits.forget();
             }
             known = new Admitted(suspension, primaryChanges);
             admitted = known;
@@ -134,46 +170,55 @@ final class Admission {
         if (verdict == FailoverMonitor.Verdict.READ_ONLY || verdict == FailoverMonitor.Verdict.REPLACE) {
             return verdict == FailoverMonitor.Verdict.READ_ONLY;
         }
-        if (known.connections.get(physical) != null) {
-            boolean changed = verdict == FailoverMonitor.Verdict.ADMIT
-                    || (database instanceof ChangingServer server && server.hasServerChanged(pooled));
-            if (!changed) {
-                return true;
-            }
-            known.connections.remove(physical);
+        boolean seen = known.connections.get(physical) != null
+                && verdict != FailoverMonitor.Verdict.ADMIT
+                && !(database instanceof ChangingServer server && server.hasServerChanged(pooled));
+        if (seen && (!commits.isCheckDue() || commits.isIntact(pooled))) {
+            return true;
         }
+        known.connections.remove(physical);
         String own = database.lifeOf(pooled);
-        if (monitor == null) {
-            boolean noticed = own != null && database.whereaboutsOf(pooled).showsLostCommits();
-            lostCommits = noticed ? "" : ServerState.UNDETECTED_RESTORE_WARNING;
+        String incarnation = monitor != null
+                ? own + "/" + monitor.incarnation(pooled)
+                : own != null ? own : PrimaryServer.of(pooled);
+        if (!seen) {
+            commits.onNewConnection();
         }
-        String incarnation = monitor == null ? own : own + "/" + monitor.incarnation(pooled);
-        if (incarnation != null && !incarnation.equals(known.incarnation)) {
-            admit(incarnation, own == null ? null : database.whereaboutsOf(pooled), pooled);
+        // Not every server tells its start, and two starts within a second may look like one.
+        if (incarnation.equals(known.incarnation) && (seen || !commits.isIntact(pooled))) {
+            checkAgain();
+            known = admitted;
+        }
+        if (!incarnation.equals(known.incarnation)) {
+            admit(incarnation, own == null ? new PlacePosition<>(() -> null) : database.whereaboutsOf(pooled), pooled);
             known.incarnation = incarnation;
         }
         known.connections.put(physical, true);
         return true;
     }
 
-    /** @param own null if the database's adapter has nothing to compare */
-    private void admit(String incarnation, @Nullable Position<SQLException> own, Connection pooled)
-            throws SQLException {
+    private void admit(String incarnation, Position<SQLException> own, Connection pooled) throws SQLException {
         Refused before = refused;
         if (before != null && before.incarnation().equals(incarnation) && System.nanoTime() - before.untilNanos() < 0) {
             throw refusal(before.why());
         }
-        if (monitor != null) {
-            lostCommits = monitor.limitation(pooled).orElse("");
-        }
-        String why = registrar.refusal(
-                name,
-                monitor == null ? Objects.requireNonNull(own) : monitor.position(own, pooled),
-                () -> PrimaryServer.of(pooled));
+        CommitWatch.Check check = commits.newCheck(own, pooled);
+        limits = limitsOf(check, pooled);
+        String why = registrar.refusal(name, check, () -> PrimaryServer.of(pooled));
         if (!why.isEmpty()) {
             refused = new Refused(incarnation, why, System.nanoTime() + REFUSED_FOR_NANOS);
             throw refusal(why);
         }
+        check.onAdmitted();
+    }
+
+    private String limitsOf(CommitWatch.Check check, Connection pooled) throws SQLException {
+        if (check.mayLag()) {
+            return check.isNumbered() ? "" : ServerState.UNDETECTED_RESTORE_WARNING;
+        }
+        return check.isAnonymous() && !registrar.hasEmbeddedLedger() && PrimaryServer.isSupported(pooled)
+                ? COPY_NOT_NOTICED
+                : "";
     }
 
     private static SQLException refusal(String why) {

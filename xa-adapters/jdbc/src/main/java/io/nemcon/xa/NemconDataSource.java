@@ -10,6 +10,7 @@ import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.failover.CounterSteps;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.ConnectionPool;
@@ -127,7 +128,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                     "25000");
         }
         if (branch == null) {
-            return alone();
+            return alone(OwnStatements.isConnecting());
         }
         if (branch instanceof WorkBranch work) {
             return work.newHandle();
@@ -174,12 +175,12 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     }
 
     /** Nemcon's own statements are short, so the timeouts of an earlier transaction can stay for them. */
-    private Connection alone() throws SQLException {
+    private Connection alone(boolean forNemcon) throws SQLException {
         for (int left = pool.maximumSize(); ; left--) {
             Connection connection = borrow();
             try {
                 database.useAlone(connection);
-                if (OwnStatements.isConnecting()) {
+                if (forNemcon) {
                     return connection;
                 }
                 timeouts.reset(connection);
@@ -219,6 +220,25 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             throw new SQLTransientConnectionException(
                     "resource " + name + ": " + e.getMessage(), e.getSQLState(), e.getCause());
         }
+    }
+
+    CounterSteps.Pool poolOfCounter() {
+        return new CounterSteps.Pool() {
+            @Override
+            public Connection borrow() throws SQLException {
+                return alone(true);
+            }
+
+            @Override
+            public void evict(Connection borrowed) {
+                pool.evict(borrowed);
+            }
+
+            @Override
+            public void checkAgain() {
+                admission.checkAgain();
+            }
+        };
     }
 
     DatabaseAccess access() {

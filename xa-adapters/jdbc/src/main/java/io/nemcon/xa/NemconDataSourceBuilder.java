@@ -4,13 +4,15 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionCheck;
-import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.failover.AgentsCounters;
+import io.nemcon.xa.failover.CounterSteps;
 import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.redo.RedoSettings;
 import io.nemcon.xa.redo.RedoShipping;
@@ -395,7 +397,11 @@ public final class NemconDataSourceBuilder {
         logWhoDecides(settings, database, Databases.limits(database, admission, timeouts));
         NemconDataSource built = new NemconDataSource(
                 enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
-        registrar.register(Databases.recoverable(database));
+        RecoverableResource recoverable = Databases.recoverable(database);
+        if (recoverable instanceof AgentsCounters.Owner owner) {
+            owner.counters().count(new CounterSteps(settings, admission.commits(), built.poolOfCounter()));
+        }
+        registrar.register(recoverable);
         access.started();
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());
@@ -431,9 +437,6 @@ public final class NemconDataSourceBuilder {
             return;
         }
         String line = "resource " + name + ": transactions are decided by " + decidedBy.words();
-        if (line.contains(ServerState.UNDETECTED_RESTORE_WARNING)) {
-            limits = limits.replace(ServerState.UNDETECTED_RESTORE_WARNING, "").strip();
-        }
         if (!limits.isEmpty()) {
             line += (line.endsWith(".") ? " " : ". ") + limits;
         }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Chooses the database server that the group uses for a resource.",
             "This is needed only if two servers have accepted writes at the same time and the group has refused the"
-                    + " wrong one. The present primary is refused from then on. Processes follow within ten seconds, and"
-                    + " check the chosen server for lost commits."
+                    + " wrong one. The present primary is refused from then on. Each process follows when its agent"
+                    + " hears of the change, and checks the chosen server for lost commits."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -103,12 +103,40 @@ public class DecisionTable {
                 + ") VALUES (?, '" + outcome + "', ?" + (withDetails ? ", ?)" : ")");
     }
 
+    // ---- Evidence of lost commits
+
+    /** Whether the transaction has a committed row. The connection may be in a transaction. */
+    public final boolean hasRow(Connection connection, Gtrid gtrid) throws SQLException {
+        return isCommitted(outcomeOf(connection, gtrid));
+    }
+
+    /** Whether the table exists, and has the row of this transaction's session. */
+    public final boolean hasSessionOf(Connection connection, Gtrid gtrid) throws SQLException {
+        return exists(connection)
+                && outcomeOf(connection, DecisionRows.keyInSameSession(gtrid, SESSION_ROW_SEQUENCE)) != null;
+    }
+
+    private @Nullable String outcomeOf(Connection connection, Gtrid key) throws SQLException {
+        try (PreparedStatement select =
+                connection.prepareStatement("SELECT outcome FROM " + name + " WHERE gtrid = ?")) {
+            select.setString(1, key.toString());
+            try (ResultSet row = select.executeQuery()) {
+                return row.next() ? row.getString(1) : null;
+            }
+        }
+    }
+
+    /** Whether the commit of this transaction has come back from a crash as a prepared one. */
+    public boolean isRowPrepared(Connection connection, Gtrid gtrid) throws SQLException {
+        return false;
+    }
+
     // ---- Server state
 
     /** Queries the properties of the server that matter for last resource commit. */
     protected ServerState queryServerState(Connection connection) throws SQLException {
-        return ServerState.unknown(ServerState.UNDETECTED_RESTORE_WARNING
-                + " The same holds after a crash if the database does not force each commit to disk.");
+        return ServerState.unknown(
+                "A crash can lose the last decisions if the database does not force each commit to disk.");
     }
 
     /** Throws if the server is a replica, even one that would let this user write. */

@@ -21,7 +21,7 @@ public record ServerState(
         String unsuitableReason,
         String riskDescription) {
 
-    /** The risk description for any database in which a restore cannot be detected. */
+    /** The risk of a database in which commits are not counted, because it has several primaries. */
     public static final String UNDETECTED_RESTORE_WARNING =
             "A restore from a backup or a failover is not detected, and may leave the last transactions committed"
                     + " only in the other databases.";

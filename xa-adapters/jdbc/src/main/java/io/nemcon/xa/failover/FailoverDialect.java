@@ -1,6 +1,5 @@
 package io.nemcon.xa.failover;
 
-import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +14,14 @@ public interface FailoverDialect {
     interface Provider {
         /** Returns null if the connected server is of a version that cannot answer the questions. */
         @Nullable
-        FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException;
+        FailoverDialect failoverDialect(Connection pooled) throws SQLException;
     }
 
-    /** Identifies the server, and its run from one start to the next. */
-    String serverRun(Connection pooled) throws SQLException;
+    /** @param run identifies the server from one start to the next */
+    record Server(String run, boolean readOnly) {}
+
+    /** Sends one query. */
+    Server server(Connection pooled) throws SQLException;
 
     boolean isReadOnly(Connection pooled) throws SQLException;
-
-    /** Returns null if the database's adapter notices lost commits by other means. */
-    @Nullable
-    CommitEvidence evidence();
 }

@@ -1,17 +1,11 @@
 package io.nemcon.xa.failover;
 
-import io.nemcon.agent.PlacePosition;
-import io.nemcon.agent.Position;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.handle.ConnectionMap;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +13,8 @@ import org.slf4j.LoggerFactory;
  * Tells a data source when the connections of its pool can no longer be trusted.
  *
  * <p>A new connection may lead to another server, so each is examined before its first use. Open connections outlive a
- * switchover and the restore of a dump, so about once a second one caller also checks that the server is still writable
- * and still has this process's commits. If not, every connection is examined again. A read-only server is not compared
- * with earlier commits, because a replica may lag. Thread-safe.
+ * switchover, so about once a second one caller also checks that the server is still writable. If not, every connection
+ * is examined again. Thread-safe.
  */
 public final class FailoverMonitor {
 
@@ -41,11 +34,10 @@ public final class FailoverMonitor {
         REPLACE
     }
 
-    private record Examined(long generation, boolean readOnly, long atNanos) {}
+    private record Examined(long generation, String run, boolean readOnly, long atNanos) {}
 
     private final ResourceName name;
     private final FailoverDialect dialect;
-    private final @Nullable RecentCommits commits;
     private final ConnectionMap<Examined> examined = new ConnectionMap<>();
     private final AtomicLong dueNanos = new AtomicLong(System.nanoTime());
 
@@ -56,10 +48,8 @@ public final class FailoverMonitor {
     private volatile boolean usesPrimary;
 
     public FailoverMonitor(ResourceName name, FailoverDialect dialect) {
-        CommitEvidence evidence = dialect.evidence();
         this.name = name;
         this.dialect = dialect;
-        this.commits = evidence == null ? null : new RecentCommits(evidence);
     }
 
     /** Sends nothing over a connection to a primary, unless it is new or the periodic check is due. */
@@ -74,16 +64,14 @@ public final class FailoverMonitor {
         if (before != null && wasPrimary && before.generation() == current) {
             return Verdict.UNCHANGED;
         }
-        if (!dialect.isReadOnly(pooled)) {
+        FailoverDialect.Server server = dialect.server(pooled);
+        if (!server.readOnly()) {
             usesPrimary = true;
-            if (before == null && hasLostCommits(pooled)) {
-                current = generation.incrementAndGet(); // Two starts of a server within a second look like one run.
-            }
-            examined.put(physical, new Examined(current, false, System.nanoTime()));
+            examined.put(physical, new Examined(current, server.run(), false, System.nanoTime()));
             return Verdict.ADMIT;
         }
         if (before == null) {
-            examined.put(physical, new Examined(current, true, System.nanoTime()));
+            examined.put(physical, new Examined(current, server.run(), true, System.nanoTime()));
             return Verdict.READ_ONLY;
         }
         boolean stale = wasPrimary || System.nanoTime() - before.atNanos() >= CHECK_INTERVAL_NANOS;
@@ -99,13 +87,7 @@ public final class FailoverMonitor {
         if (dialect.isReadOnly(pooled)) {
             LOG.warn("resource {}: its server has become read-only, so the pool's connections are replaced", name);
             generation.incrementAndGet();
-        } else if (hasLostCommits(pooled)) {
-            generation.incrementAndGet();
         }
-    }
-
-    private boolean hasLostCommits(Connection pooled) throws SQLException {
-        return commits != null && commits.loss(pooled).isPresent();
     }
 
     /**
@@ -117,41 +99,9 @@ public final class FailoverMonitor {
         return usesPrimary && last != null && last.readOnly();
     }
 
-    /** Returns a text that changes whenever the group has to be asked again whether the database has lost commits. */
+    /** Returns a text that changes whenever the group has to be asked again about the server. Sends nothing. */
     public String incarnation(Connection pooled) throws SQLException {
-        return dialect.serverRun(pooled) + "/" + generation.get();
-    }
-
-    /** Returns why lost commits would not be noticed on this server, with the remedy; empty if they would be. */
-    public Optional<String> limitation(Connection pooled) throws SQLException {
-        return commits == null ? Optional.empty() : commits.evidence().limitation(pooled);
-    }
-
-    /**
-     * Returns what the group is asked about.
-     *
-     * @param own what the database's adapter knows; null if it knows nothing
-     */
-    public Position<SQLException> position(@Nullable Position<SQLException> own, Connection pooled) {
-        Position<SQLException> identity = own == null ? new PlacePosition<>(() -> null) : own;
-        return commits == null ? identity : new MonitoredPosition(identity, commits, pooled);
-    }
-
-    /** Called when a branch of a distributed transaction has committed on this connection. Never throws. */
-    public void committed(Connection pooled, BranchId branch, Witness witness) {
-        try {
-            if (commits != null) {
-                commits.record(pooled, branch, witness);
-            }
-        } catch (SQLException e) {
-            LOG.debug("resource {}: the position of the committed branch {} could not be read", name, branch, e);
-        }
-    }
-
-    /** Called when an incident says that the database has lost commits. */
-    public void lossIsKnown() {
-        if (commits != null) {
-            commits.forget();
-        }
+        Examined last = examined.get(pooled.unwrap(Connection.class));
+        return (last == null ? "" : last.run()) + "/" + generation.get();
     }
 }

@@ -1,70 +1,132 @@
 package io.nemcon.xa.failover;
 
-import io.nemcon.agent.Position;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
-import io.nemcon.xa.failover.CommitEvidence.Commit;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the newest commit of this process in one database, and reports it to the group. Thread-safe. */
+/**
+ * The commits of a data source that its commit counter does not cover yet. Thread-safe.
+ *
+ * <p>A database that has a commit has all earlier ones too. Concurrent commits have no known order, but one that had ended
+ * before another's branch began is certainly earlier, and is dropped. So no more are kept than branches run at a time.
+ */
 final class RecentCommits {
 
-    private final CommitEvidence evidence;
-    private final AtomicReference<@Nullable Commit> newest = new AtomicReference<>();
+    /**
+     * What was known when a branch began.
+     *
+     * @param commits the number of commits that had ended
+     * @param server see {@link PrimaryServer#of}
+     * @param connections the number of connections that the pool had opened
+     */
+    record Moment(long commits, String server, long connections) {}
 
-    /** The newest commit at the previous check. Work that follows a restore replaces {@link #newest}, but not this. */
-    private final AtomicReference<@Nullable Commit> checked = new AtomicReference<>();
+    /** A commit that has left a row. */
+    static final class Commit {
+        final BranchId branch;
+        final Witness witness;
+        final Moment began;
+        private final long number;
 
-    private volatile Position.Commits group = (timeline, position) -> {};
+        /** Completes when the row may be removed. */
+        private final CompletableFuture<Void> dropped = new CompletableFuture<>();
 
-    RecentCommits(CommitEvidence evidence) {
-        this.evidence = evidence;
-    }
+        private Commit(BranchId branch, Witness witness, Moment began, long number) {
+            this.branch = branch;
+            this.witness = witness;
+            this.began = began;
+            this.number = number;
+        }
 
-    CommitEvidence evidence() {
-        return evidence;
-    }
-
-    /** Called when a branch has committed on this connection. */
-    void record(Connection connection, BranchId branch, Witness witness) throws SQLException {
-        Commit commit = evidence.read(connection, branch, witness);
-        if (commit != null && commit.equals(newest.accumulateAndGet(commit, RecentCommits::later))) {
-            checked.compareAndSet(null, commit);
-            group.committedAt(commit.timeline(), commit.position());
+        boolean isDropped() {
+            return dropped.isDone();
         }
     }
 
-    private static @Nullable Commit later(@Nullable Commit known, @Nullable Commit next) {
-        boolean stays = next == null
-                || (known != null && known.timeline() == next.timeline() && known.position() >= next.position());
-        return stays ? known : next;
+    /** @param through the number of the newest commit, whether it has left a row or not */
+    record Snapshot(long through, List<Commit> withRows) {}
+
+    private final Deque<Commit> commits = new ArrayDeque<>();
+    private volatile long recorded;
+    private long counted;
+    private Runnable listener = () -> {};
+
+    synchronized void onFirstUncounted(Runnable first) {
+        listener = first;
     }
 
-    /** Describes the proof that the server lacks a commit of this process; empty if there is none. */
-    Optional<String> loss(Connection connection) throws SQLException {
-        Commit before = checked.get();
-        Commit last = newest.get();
-        Optional<String> loss = last == null ? Optional.empty() : evidence.loss(connection, last);
-        if (loss.isEmpty() && before != null && !before.equals(last)) {
-            loss = evidence.loss(connection, before);
-            if (loss.isEmpty()) {
-                checked.compareAndSet(before, last);
+    long recorded() {
+        return recorded;
+    }
+
+    synchronized boolean hasUncounted() {
+        return recorded > counted;
+    }
+
+    /** Returns a future that completes when the branch's row is no longer needed here. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only reads are not synchronized.
+    synchronized CompletableFuture<Void> record(BranchId branch, @Nullable Witness ofRow, Moment began) {
+        if (recorded++ == counted) {
+            listener.run();
+        }
+        if (ofRow == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        dropThrough(began.commits());
+        Commit commit = new Commit(branch, ofRow, began, recorded);
+        commits.add(commit);
+        return commit.dropped;
+    }
+
+    synchronized Snapshot snapshot() {
+        return new Snapshot(recorded, List.copyOf(commits));
+    }
+
+    synchronized void markCounted(long through) {
+        counted = Math.max(counted, through);
+        dropThrough(through);
+    }
+
+    private void dropThrough(long number) {
+        while (!commits.isEmpty() && commits.element().number <= number) {
+            commits.remove().dropped.complete(null);
+        }
+    }
+
+    /** Describes a commit that the database has lost; empty if it has all. Drops those of which nothing can be known. */
+    Optional<String> loss(Connection connection, CommitMarkers markers, Moment now) throws SQLException {
+        for (Commit commit : snapshot().withRows()) {
+            CommitMarkers.Absence absence = markers.absenceOf(connection, commit.branch, commit.witness);
+            if (absence == null || absence == CommitMarkers.Absence.PREPARED || commit.isDropped()) {
+                continue;
+            }
+            if (showsLoss(absence, commit.began, now)) {
+                return Optional.of("the row that branch " + commit.branch + " has committed together with its work is"
+                        + " missing: the server has lost that branch, and possibly earlier ones");
+            }
+            synchronized (this) {
+                commits.remove(commit);
+                commit.dropped.complete(null);
             }
         }
-        return loss;
+        return Optional.empty();
     }
 
-    void reportTo(Position.Commits listener) {
-        group = listener;
-    }
-
-    /** Called when an incident has made the loss known, so that it is not reported again once that is closed. */
-    void forget() {
-        newest.set(null);
-        checked.set(null);
+    private static boolean showsLoss(CommitMarkers.Absence absence, Moment then, Moment now) {
+        boolean serverKnown = !then.server().isEmpty() && !now.server().isEmpty();
+        boolean otherServer = serverKnown && !then.server().equals(now.server());
+        return switch (absence) {
+            case PREPARED, PURGED -> false;
+            case TABLE_GONE -> otherServer;
+            case LOST_OR_PURGED -> serverKnown ? otherServer : then.connections() != now.connections();
+            case LOST -> true;
+        };
     }
 }

@@ -1,8 +1,8 @@
 /**
- * Notices failovers, switchovers and restores of servers that have no transaction numbers, in every mode.
+ * Notices failovers, switchovers and restores, in every database and mode.
  *
- * <p>May import: {@code spi}, {@code handle}, {@code socket}, {@code agent}, {@code core}. Start reading at
- * {@link io.nemcon.xa.failover.FailoverMonitor}.
+ * <p>May import: {@code spi}, {@code decision}, {@code handle}, {@code socket}, {@code client}, {@code agent}, {@code core}. Start
+ * reading at {@link io.nemcon.xa.failover.CommitWatch} and {@link io.nemcon.xa.failover.FailoverMonitor}.
  */
 @NullMarked
 package io.nemcon.xa.failover;

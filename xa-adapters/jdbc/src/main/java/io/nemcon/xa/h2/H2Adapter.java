@@ -1,5 +1,6 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.redo.RedoDialect;
@@ -18,7 +19,12 @@ import java.util.Locale;
 import java.util.Properties;
 
 /** Adapter for H2: embedded, in memory or as a server. */
-public final class H2Adapter implements DatabaseAdapter, ScheduleDialect.Provider, RedoDialect.Provider, LocalDialect {
+public final class H2Adapter
+        implements DatabaseAdapter,
+                ScheduleDialect.Provider,
+                RedoDialect.Provider,
+                CounterTable.Provider,
+                LocalDialect {
 
     private static final String SCHEMA_NOT_FOUND = "90079";
 
@@ -86,6 +92,11 @@ public final class H2Adapter implements DatabaseAdapter, ScheduleDialect.Provide
     @Override
     public String productName() {
         return "H2";
+    }
+
+    @Override
+    public CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException {
+        return new H2CounterTable(connection, settings);
     }
 
     @Override

@@ -19,6 +19,7 @@ final class H2Catalog {
     private static final String SELECT_TABLES =
             "SELECT TABLE_SCHEMA, TABLE_NAME, TABLE_TYPE, STORAGE_TYPE FROM INFORMATION_SCHEMA.TABLES"
                     + " WHERE UPPER(TABLE_SCHEMA) NOT IN ('INFORMATION_SCHEMA', 'PG_CATALOG', 'NEMCON', 'NEMCON_SETTLED') AND TABLE_TYPE <> 'VIEW'"
+                    + " AND LOWER(TABLE_NAME) <> 'nemcon_counter'"
                     + " ORDER BY TABLE_SCHEMA, TABLE_NAME";
 
     private static final String SELECT_COLUMNS =

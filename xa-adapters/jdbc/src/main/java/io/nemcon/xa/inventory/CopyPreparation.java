@@ -22,11 +22,11 @@ import java.util.regex.Pattern;
 public record CopyPreparation(Inventory inventory, Set<String> ignoredUsers, boolean rollsBack) {
 
     private static final Feature[] OF_THE_ORIGINAL = {
-        Feature.OUTBOX, Feature.DECISIONS, Feature.COMMIT_MARKERS, Feature.IDENTITY
+        Feature.OUTBOX, Feature.DECISIONS, Feature.COMMIT_MARKERS, Feature.COMMIT_COUNTERS, Feature.IDENTITY
     };
 
     /** The names of tables that applications would use although the inventory does not recognize them. */
-    private static final Pattern ALTERED = Pattern.compile("(?is)(.*\\W)?nemcon_(outbox|decision|witness)\\W?");
+    private static final Pattern ALTERED = Pattern.compile("(?is)(.*\\W)?nemcon_(outbox|decision|witness|counter)\\W?");
 
     private static final String ROLL_BACK = "no agent of another group finishes them, so add --roll-back";
 

@@ -7,6 +7,8 @@ public enum Feature {
     /** The decisions of last resource commit. */
     DECISIONS,
     COMMIT_MARKERS,
+    /** The counters that show lost commits, and the id of the database. */
+    COMMIT_COUNTERS,
     /** Everything that {@code nemcon undo install} creates, also for the redo log. */
     UNDO_LOG,
     OUTBOX,
@@ -38,6 +40,7 @@ public enum Feature {
             case "nemcon_witness(branch,outcome,prepared_at)",
                     "nemcon_witness(branch,connection_id,server_started,prepared_at,one_phase)" -> COMMIT_MARKERS;
             case "nemcon_outbox(seq,id,topic,message_key,headers,body,written_at,failures,failure,retry_at)" -> OUTBOX;
+            case "nemcon_counter(writer,steps)" -> COMMIT_COUNTERS;
             case "nemcon_snapshot(id,counter)" -> SNAPSHOT_CHECK;
             case "scheduled_once(name,last_due)" -> SCHEDULED_JOBS;
             default -> UNKNOWN;

@@ -10,6 +10,7 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.SnapshotMarkers;
@@ -29,7 +30,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Any JDBC database in local mode, reached by its URL or through a data source of the application. Thread-safe. */
-public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
+public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     private static final String LIMITS =
             "A transaction can use only one database that can't prepare; all its other databases must support"
@@ -50,7 +51,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     /** Null if the server's sessions can't be identified. */
     private final @Nullable ServerSessions sessions;
 
-    /** Null if the database has no evidence of lost commits. */
+    /** Null if the server does not tell its role. */
     private final @Nullable FailoverDialect failover;
 
     /** Null if any statement may take a snapshot. */
@@ -109,7 +110,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                         dialect.commitRules(connection),
                         DecisionCheck.checkLastResourceUse(table, connection, true),
                         dialect.sessions(connection),
-                        failoverOf(dialect, settings, connection),
+                        failoverOf(dialect, connection),
                         dialect.snapshotMarkers(shared),
                         dialect.localLimits(settings.url()));
             });
@@ -131,7 +132,7 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
             return List.of(Finding.problem("transactions", "this database does not support transactions", ""));
         }
         LocalDialect dialect = LocalDialect.of(connection);
-        FailoverDialect failover = failoverOf(dialect, settings, connection);
+        FailoverDialect failover = failoverOf(dialect, connection);
         if (failover != null && failover.isReadOnly(connection)) {
             return List.of(Finding.note(
                     "transactions",
@@ -151,11 +152,9 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
                 DecisionCheck.checkLastResourceUse(table, connection, true));
     }
 
-    private static @Nullable FailoverDialect failoverOf(
-            LocalDialect dialect, AdapterSettings settings, Connection connection) throws SQLException {
-        return dialect instanceof FailoverDialect.Provider provider
-                ? provider.failoverDialect(settings, connection)
-                : null;
+    private static @Nullable FailoverDialect failoverOf(LocalDialect dialect, Connection connection)
+            throws SQLException {
+        return dialect instanceof FailoverDialect.Provider provider ? provider.failoverDialect(connection) : null;
     }
 
     @Override
@@ -220,6 +219,11 @@ public final class LocalDatabase implements AdaptedDatabase, DatabaseLockWaits.O
     @Override
     public Finding whoDecides() {
         return decisions.markAsLogged(decidedBy);
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return new DecisionMarkers(table);
     }
 
     @Override

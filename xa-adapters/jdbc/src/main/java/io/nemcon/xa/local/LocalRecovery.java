@@ -2,6 +2,7 @@ package io.nemcon.xa.local;
 
 import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
@@ -13,7 +14,6 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
-import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -32,10 +32,7 @@ final class LocalRecovery implements ModeRecovery {
     private final AdapterSettings settings;
     private final SharedConnection connection;
     private final AgentsDecisions decisions;
-
-    /** Null if the database has no evidence of lost commits. */
-    private final @Nullable CheckedServer checked;
-
+    private final CheckedServer checked;
     private final @Nullable FailoverDialect failover;
 
     /** Whether a scan has reached a primary. A data source may also be meant for a replica. */
@@ -49,12 +46,8 @@ final class LocalRecovery implements ModeRecovery {
         this.failover = failover;
         this.settings = settings;
         this.connection = connection;
-        CommitEvidence evidence = failover == null ? null : failover.evidence();
-        this.checked = failover == null || evidence == null
-                ? null
-                : new CheckedServer(this::withConnection, table, failover, evidence);
-        this.decisions =
-                new AgentsDecisions(table, checked == null ? this::withConnection : checked, settings.verifyTimeout());
+        this.checked = new CheckedServer(this::withConnection, table);
+        this.decisions = new AgentsDecisions(table, checked, settings.verifyTimeout());
     }
 
     @Override
@@ -128,12 +121,13 @@ final class LocalRecovery implements ModeRecovery {
     /** The agent also checks before it answers questions about decisions, once this has been true. */
     @Override
     public boolean mayBeSetBack() {
-        return checked != null && checked.isCheckDue();
+        return checked.isCheckDue();
     }
 
     @Override
-    public @Nullable Position<ResourceUnreachableException> evidenceOfCommits() throws ResourceUnreachableException {
-        return checked == null ? null : checked.beginCheck();
+    public Position<ResourceUnreachableException> evidenceOfCommits() throws ResourceUnreachableException {
+        checked.beginCheck();
+        return new PlacePosition<>(() -> null);
     }
 
     @Override

@@ -26,23 +26,42 @@ final class InnoDbPrimary {
     /** The class of SQLSTATEs for statements that the server does not understand or permit. */
     private static final String SYNTAX_OR_ACCESS = "42";
 
+    /** What MySQL 5.7 says to a query of its status in {@code information_schema}. */
+    private static final int FEATURE_DISABLED = 3167;
+
     /** Longer names are cut, so that the id stays within its limit. */
     private static final int HOST_LENGTH_MAX = 120;
 
     private InnoDbPrimary() {}
 
-    /** See {@link ServerQuestion#ask}. The server's UUID would not do, because a physical copy keeps it. */
-    static String of(Connection connection) throws SQLException {
+    static boolean isOnlyPrimary(Connection connection) throws SQLException {
         if (DISTRIBUTED
                         .matcher(connection.getMetaData().getDatabaseProductVersion())
                         .find()
                 || ServerList.isReadOnly(connection)) {
+            return false;
+        }
+        try {
+            return Queries.text(connection, SEVERAL_PRIMARIES) == null;
+        } catch (SQLException e) {
+            if (!isUnsupported(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private static boolean isUnsupported(SQLException error) {
+        return String.valueOf(error.getSQLState()).startsWith(SYNTAX_OR_ACCESS)
+                || error.getErrorCode() == FEATURE_DISABLED;
+    }
+
+    /** See {@link ServerQuestion#ask}. The server's UUID would not do, because a physical copy keeps it. */
+    static String of(Connection connection) throws SQLException {
+        if (!isOnlyPrimary(connection)) {
             return "";
         }
         try (Statement statement = connection.createStatement()) {
-            if (Queries.text(connection, SEVERAL_PRIMARIES) != null) {
-                return "";
-            }
             try (ResultSet row = statement.executeQuery("SELECT LEFT(@@hostname, " + HOST_LENGTH_MAX + "), @@port, "
                     + ConnectionOwners.serverStarted(connection))) {
                 row.next();
@@ -53,7 +72,7 @@ final class InnoDbPrimary {
                                 + Instant.ofEpochSecond(started);
             }
         } catch (SQLException e) {
-            if (!String.valueOf(e.getSQLState()).startsWith(SYNTAX_OR_ACCESS)) {
+            if (!isUnsupported(e)) {
                 throw e;
             }
             LOG.debug("the server does not tell when it was started", e);

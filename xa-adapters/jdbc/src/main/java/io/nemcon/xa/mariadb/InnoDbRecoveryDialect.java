@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -129,14 +128,6 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     @Override
     public @Nullable DecisionTable decisionTable(Connection connection) throws SQLException {
         return ServerKind.isMySql(connection) ? new MySqlDecisionTable(connection) : null;
-    }
-
-    @Override
-    public @Nullable CommitEvidence evidenceOfDecisions(Connection connection) throws SQLException {
-        if (!finds(connection, TABLE_NAMED + WitnessTable.text(MariaDbDecisionTable.NAME))) {
-            return null;
-        }
-        return ServerKind.isMySql(connection) ? new MySqlGtids() : new MariaDbGtids();
     }
 
     /** Drivers call the database a catalog or a schema, depending on their options. */

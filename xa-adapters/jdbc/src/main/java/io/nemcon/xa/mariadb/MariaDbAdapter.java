@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.SnapshotMarkers;
@@ -32,6 +33,7 @@ public final class MariaDbAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
                 PrimaryServer.Provider,
+                CounterTable.Provider,
                 ServerLists,
                 RedoDialect.Provider,
                 LocalDialect,
@@ -97,8 +99,13 @@ public final class MariaDbAdapter
     }
 
     @Override
-    public @Nullable FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException {
-        return InnoDbFailover.of(settings, pooled);
+    public @Nullable FailoverDialect failoverDialect(Connection pooled) throws SQLException {
+        return InnoDbFailover.of(pooled);
+    }
+
+    @Override
+    public CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException {
+        return new InnoDbCounterTable(connection, settings);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
@@ -26,7 +27,7 @@ import java.util.Objects;
  * A MariaDB database that was checked to be able to prepare. It never decides a transaction by its own commit: after a
  * restore or a failover, it could not be told from a database that never committed. Thread-safe.
  */
-final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
+final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     static final String READS_ARE_PREPARED =
             "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
@@ -152,6 +153,11 @@ final class MariaDbDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner 
     @Override
     public DatabaseLockWaits lockWaits() {
         return lockWaits;
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return InnoDbMarkers.ofMariaDb(table);
     }
 
     @Override

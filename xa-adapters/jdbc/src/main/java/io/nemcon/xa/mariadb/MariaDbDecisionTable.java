@@ -33,18 +33,19 @@ public class MariaDbDecisionTable extends DecisionTable {
 
     @Override
     protected ServerState queryServerState(Connection connection) throws SQLException {
-        return stateOfInnoDb(connection, "@@log_bin");
+        return stateOfInnoDb(connection);
     }
 
-    /** @param assignsGtids a condition in SQL */
-    static ServerState stateOfInnoDb(Connection connection, String assignsGtids) throws SQLException {
+    @Override
+    public boolean isRowPrepared(Connection connection, Gtrid gtrid) throws SQLException {
+        return Queries.findsUncommitted(connection, selectOutcomeSql(gtrid) + " AND outcome = 'C'");
+    }
+
+    static ServerState stateOfInnoDb(Connection connection) throws SQLException {
         String forced = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
-        String restore = "1".equals(queryString(connection, "SELECT " + assignsGtids))
-                ? ""
-                : ServerState.UNDETECTED_RESTORE_WARNING;
         String crash = "1".equals(queryString(connection, "SELECT " + forced))
                 ? ""
-                : " A crash can lose the last decisions, because commits are not forced to disk: set"
+                : "A crash can lose the last decisions, because commits are not forced to disk: set"
                         + " innodb_flush_log_at_trx_commit and sync_binlog to 1.";
         // A promotion counts as a new run, because a replica is not compared with earlier commits.
         String run = queryString(
@@ -52,7 +53,7 @@ public class MariaDbDecisionTable extends DecisionTable {
                 "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id, CAST(@@read_only AS CHAR), "
                         + "IF(CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF'), NULL, 'reader'), "
                         + ConnectionOwners.serverStarted(connection) + ")");
-        return ServerState.ofIncarnation(String.valueOf(run), (restore + crash).strip());
+        return ServerState.ofIncarnation(String.valueOf(run), crash);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * One MariaDB or MySQL database in undo mode: no XA is asked of it. Like {@link MariaDbDatabase}, it never decides a
  * transaction by its own commit. Thread-safe.
  */
-final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
+final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     /** Phase two of many branches costs the server little more than that of one. */
     private static final Duration COMMITS_GATHER = Duration.ofMillis(10);
@@ -169,6 +170,11 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, DatabaseLockWaits.Ow
     @Override
     public DatabaseLockWaits lockWaits() {
         return lockWaits;
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return InnoDbMarkers.ofUndoLog(log);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Door;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -26,7 +27,7 @@ import java.sql.SQLException;
  * {@link MariaDbDatabase}. It differs in that MySQL has no compound statements, lets any session finish a prepared
  * branch, and keeps its commit markers in the table of {@link WitnessRows}. Thread-safe.
  */
-final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
+final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     private static final String NO_TEMPORARY_TABLES =
             "MySQL refuses temporary tables in XA transactions; use local mode if transactions need them.";
@@ -117,6 +118,11 @@ final class MySqlDatabase implements AdaptedDatabase, DatabaseLockWaits.Owner {
     @Override
     public DatabaseLockWaits lockWaits() {
         return lockWaits;
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return InnoDbMarkers.ofMySql(markers.rows());
     }
 
     @Override

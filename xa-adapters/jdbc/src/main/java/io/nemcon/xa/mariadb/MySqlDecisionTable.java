@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.local.QualifiedTable;
-import io.nemcon.xa.mariadb.undo.ServerKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,8 +33,7 @@ public final class MySqlDecisionTable extends QualifiedTable {
     @Override
     protected ServerState queryServerState(Connection connection) throws SQLException {
         try {
-            return MariaDbDecisionTable.stateOfInnoDb(
-                    connection, ServerKind.isMySql(connection) ? "@@gtid_mode = 'ON'" : "@@log_bin");
+            return MariaDbDecisionTable.stateOfInnoDb(connection);
         } catch (SQLException unknownVariable) {
             if (connection.isClosed()) {
                 throw unknownVariable;

@@ -157,15 +157,19 @@ final class WitnessTable {
                 + purgeWatermarkKey(branch.gtrid().group(), branch.resourceHash()) + ")";
     }
 
-    /** Finds a row with this {@code prepared_at}. */
-    String findMarker(long preparedAt) {
-        return "SELECT 1 FROM " + table + " WHERE prepared_at = " + preparedAt + " LIMIT 1";
+    String findMarker(BranchId branch) {
+        return "SELECT 1 FROM " + table + " WHERE branch = " + MariaDbXid.key(branch);
     }
 
-    /** Finds a purge watermark, of any group and resource, that has reached this {@code prepared_at}. */
-    String findPurge(long preparedAt) {
-        return "SELECT 1 FROM " + table + " WHERE prepared_at >= " + preparedAt + " AND SUBSTRING(branch, 9, 20) = X'"
-                + LOWEST_SESSION + "' LIMIT 1";
+    /** Finds the purge watermark of the branch's group and resource if it has reached this {@code prepared_at}. */
+    String findPurge(BranchId branch, long preparedAt) {
+        return "SELECT 1 FROM " + table + " WHERE prepared_at >= " + preparedAt + " AND branch = "
+                + purgeWatermarkKey(branch.gtrid().group(), branch.resourceHash());
+    }
+
+    /** Finds a row from before this {@code prepared_at}, which shows that the table has not been emptied since. */
+    String findOlder(long preparedAt) {
+        return "SELECT 1 FROM " + table + " WHERE prepared_at < " + preparedAt + " LIMIT 1";
     }
 
     /** Creates the table, and records in its comment since when it exists. */

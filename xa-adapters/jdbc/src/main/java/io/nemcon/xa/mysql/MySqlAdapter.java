@@ -4,6 +4,7 @@ import io.nemcon.agent.internal.DriverObjects;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.SnapshotMarkers;
@@ -39,6 +40,7 @@ public final class MySqlAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
                 PrimaryServer.Provider,
+                CounterTable.Provider,
                 ServerLists,
                 RedoDialect.Provider,
                 LocalDialect,
@@ -183,8 +185,13 @@ public final class MySqlAdapter
     }
 
     @Override
-    public @Nullable FailoverDialect failoverDialect(AdapterSettings settings, Connection pooled) throws SQLException {
-        return shared.failoverDialect(settings, pooled);
+    public @Nullable FailoverDialect failoverDialect(Connection pooled) throws SQLException {
+        return shared.failoverDialect(pooled);
+    }
+
+    @Override
+    public CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException {
+        return shared.counterTable(connection, settings);
     }
 
     @Override

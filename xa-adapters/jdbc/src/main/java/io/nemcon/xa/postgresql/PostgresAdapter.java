@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -26,6 +27,7 @@ public final class PostgresAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
                 PrimaryServer.Provider,
+                CounterTable.Provider,
                 RedoDialect.Provider,
                 LocalDialect,
                 ScriptFormat,
@@ -111,6 +113,11 @@ public final class PostgresAdapter
     }
 
     // ---- local mode over plain JDBC, for a server that lacks functions or a wrapper that hides the driver
+
+    @Override
+    public CounterTable counterTable(Connection connection, AdapterSettings settings) {
+        return new PostgresCounterTable();
+    }
 
     @Override
     public String primaryServer(Connection connection) throws SQLException {

@@ -57,13 +57,7 @@ final class PostgresServerState {
                 throw e;
             }
             // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol
-            return new ServerState(
-                    "",
-                    "",
-                    false,
-                    "",
-                    "the server's replication status can't be read",
-                    ServerState.UNDETECTED_RESTORE_WARNING);
+            return new ServerState("", "", false, "", "the server's replication status can't be read", "");
         }
     }
 

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.failover.AgentsCounters;
 import io.nemcon.xa.failover.PrimaryServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +32,12 @@ import org.jspecify.annotations.Nullable;
  * because those of different modes cannot be compared. Used by one thread at a time; {@link #close} may be called by
  * another.
  */
-public final class AllModesRecovery implements RecoverableResource, BatchedMarkers {
+public final class AllModesRecovery implements RecoverableResource, BatchedMarkers, AgentsCounters.Owner {
 
     private final ModeRecovery configured;
     private final SecondaryModes others;
     private final SecondaryPurge purge;
+    private final AgentsCounters counters;
 
     /** The names of the branches that the last scan has found. */
     private Set<String> listed = Set.of();
@@ -44,6 +46,12 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
         this.configured = configured;
         this.others = new SecondaryModes(configured);
         this.purge = new SecondaryPurge(others);
+        this.counters = new AgentsCounters(configured.settings(), configured::withConnection);
+    }
+
+    @Override
+    public AgentsCounters counters() {
+        return counters;
     }
 
     /** Returns the recovery of the configured mode alone. */

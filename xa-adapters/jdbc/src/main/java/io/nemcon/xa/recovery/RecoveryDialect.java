@@ -3,7 +3,6 @@ package io.nemcon.xa.recovery;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.failover.CommitEvidence;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
@@ -49,11 +48,6 @@ public interface RecoveryDialect {
 
     /** Returns the table that applications in local mode use; null if it is the same in every mode. */
     default @Nullable DecisionTable decisionTable(Connection connection) throws SQLException {
-        return null;
-    }
-
-    /** Returns what reveals lost commits of local mode; null if there are no decisions, or every mode notices that. */
-    default @Nullable CommitEvidence evidenceOfDecisions(Connection connection) throws SQLException {
         return null;
     }
 

@@ -1,7 +1,6 @@
 package io.nemcon.xa.recovery;
 
 import io.nemcon.agent.OtherModes;
-import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
@@ -194,18 +193,6 @@ final class SecondaryModes implements OtherModes {
         return scanned && awaitsUndoLog
                 ? "there is no undo log in this database that the agent's user can see; run nemcon undo install"
                 : "";
-    }
-
-    @Override
-    public @Nullable Position<ResourceUnreachableException> evidenceOfDecisions() throws ResourceUnreachableException {
-        RecoveryDialect known = configured.mode() == Mode.LOCAL ? null : dialect();
-        if (known == null) {
-            return null;
-        }
-        return configured
-                .withConnection(connection -> Optional.ofNullable(known.evidenceOfDecisions(connection)))
-                .map(evidence -> new DecisionEvidence(configured, known, evidence))
-                .orElse(null);
     }
 
     @Override

@@ -12,7 +12,8 @@ import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A branch whose work is done over JDBC, on a connection of a pool. Threads: see {@link BranchStateMachine}. */
@@ -30,7 +31,10 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     private boolean behindPooler;
 
     /** Set before another thread knows the branch. */
-    private Consumer<Witness> commitListener = witness -> {};
+    private @Nullable Function<Witness, CompletableFuture<Void>> commitListener;
+
+    /** Completes when the listener no longer needs the branch's decision row. */
+    private volatile CompletableFuture<Void> rowReleased = CompletableFuture.completedFuture(null);
 
     /** @param borrowed its connection, on which the branch has begun or begins with its first statement */
     public TwoPhaseBranch(
@@ -67,14 +71,21 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         return this;
     }
 
-    /** Sets what is called from {@link #committedOnOwnConnection}. It may use the connection, and must not throw. */
-    public void onCommit(Consumer<Witness> listener) {
+    /** Sets what is called from {@link #committedOnOwnConnection}. A decision row is kept until its result completes. */
+    public void onCommit(@Nullable Function<Witness, CompletableFuture<Void>> listener) {
         commitListener = listener;
     }
 
     @Override
     protected void committedOnOwnConnection(Witness witness) {
-        commitListener.accept(witness);
+        if (commitListener != null) {
+            rowReleased = commitListener.apply(witness);
+        }
+    }
+
+    @Override
+    public void decisionCarriedOut() {
+        var unused = rowReleased.thenRun(super::decisionCarriedOut);
     }
 
     @Override

@@ -64,13 +64,10 @@ final class Contract {
     private static final Entry NEEDS_NETWORK_TIMEOUT =
             new Entry(Status.HOLDS, "NETWORK_TIMEOUT", "The driver's property `NETWORK_TIMEOUT` has to be set.");
 
-    private static final Entry NEEDS_GTIDS = new Entry(
-            Status.HOLDS, "", "The server has to [assign GTIDs](databases.md#failover-of-mariadb-and-mysql).");
-
-    private static final Entry LOST_COMMITS_UNDETECTABLE = new Entry(
-            Status.IMPOSSIBLE,
-            "failover is not detected",
-            "Nothing in the database shows the loss. Stop the applications before you restore it.");
+    private static final Entry LAST_SECONDS_UNCOVERED = new Entry(
+            Status.HOLDS,
+            "",
+            "A loss of only the last two seconds of work goes unnoticed, because H2's branches leave no commit marker.");
 
     private static final Entry NO_NETWORK =
             new Entry(Status.NOT_APPLICABLE, "", "An embedded database has no network connection.");
@@ -82,15 +79,15 @@ final class Contract {
 
     static Entry entry(Promise promise, DatabaseAndMode combination) {
         return switch (combination) {
-            case POSTGRES_TWO_PHASE, POSTGRES_LOCAL, POSTGRES_UNDO, MARIADB_TWO_PHASE, MARIADB_UNDO -> HOLDS;
+            case POSTGRES_TWO_PHASE, POSTGRES_LOCAL, POSTGRES_UNDO, MYSQL_UNDO, MARIADB_TWO_PHASE, MARIADB_UNDO ->
+                HOLDS;
             case MYSQL_TWO_PHASE ->
                 promise == Promise.TEMPORARY_TABLES ? unsupportedInXa("MySQL", "temporary tables") : HOLDS;
-            case MYSQL_LOCAL, MARIADB_LOCAL -> localModeEntry(promise, entryRequiringGtids(promise));
-            case MYSQL_UNDO -> entryRequiringGtids(promise);
+            case MYSQL_LOCAL, MARIADB_LOCAL -> localModeEntry(promise, HOLDS);
             case H2_TWO_PHASE ->
                 promise == Promise.RECOVERY_AFTER_KILL || promise == Promise.RECOVERY_DURING_CLEAN_UP
                         ? NO_ROLLBACK_IN_H2
-                        : h2Entry(promise);
+                        : promise == Promise.LOST_COMMITS ? LAST_SECONDS_UNCOVERED : h2Entry(promise);
             case H2_LOCAL ->
                 promise == Promise.SILENT_CONNECTION
                         ? new Entry(
@@ -98,7 +95,7 @@ final class Contract {
                                 NEEDS_NETWORK_TIMEOUT.message(),
                                 NEEDS_NETWORK_TIMEOUT.explanation() + " " + SILENT_SESSION_KEEPS_LOCKS)
                         : localModeEntry(promise, h2Entry(promise));
-            case H2_UNDO -> promise == Promise.LOST_COMMITS ? HOLDS : h2Entry(promise);
+            case H2_UNDO -> h2Entry(promise);
             case DERBY_TWO_PHASE ->
                 promise == Promise.SAVEPOINTS ? unsupportedInXa("Derby", "savepoints") : derbyEntry(promise);
             case DERBY_LOCAL -> localModeEntry(promise, derbyEntry(promise));
@@ -113,10 +110,6 @@ final class Contract {
 
     private static Entry localModeEntry(Promise promise, Entry otherwise) {
         return promise == Promise.NO_IMPLICIT_COMMIT ? PROCEDURES_MAY_COMMIT : otherwise;
-    }
-
-    private static Entry entryRequiringGtids(Promise promise) {
-        return promise == Promise.LOST_COMMITS ? NEEDS_GTIDS : HOLDS;
     }
 
     private static Entry h2Entry(Promise promise) {
@@ -156,7 +149,7 @@ final class Contract {
             case TRANSACTION_LOCKS, OTHER_LOCKS, RECOVERY_AFTER_KILL, RECOVERY_DURING_CLEAN_UP, FOREIGN_BRANCH -> HOLDS;
             case LOST_CONNECTION, SILENT_CONNECTION, READ_ONLY_SERVER -> HOLDS;
             case DEADLOCK -> LOCK_WAITS_NOT_VISIBLE;
-            case LOST_COMMITS -> LOST_COMMITS_UNDETECTABLE;
+            case LOST_COMMITS, RESTORED_DUMP -> HOLDS;
         };
     }
 

@@ -7,6 +7,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.fixtures.database.PlainSql;
@@ -90,6 +92,12 @@ final class ContractApplication implements AutoCloseable {
         Answer answer = nemcon.agentPort().query(Query.Incidents.open()).get();
         return ((Answer.Incidents) answer)
                 .incidents().stream().map(Answer.IncidentInfo::kind).toList();
+    }
+
+    PrimaryAnswer.Counters counters() throws Exception {
+        return (PrimaryAnswer.Counters) nemcon.agentPort()
+                .query(new DeciderQuery.Counters(orders.name()))
+                .get();
     }
 
     ParticipantAgent agent() {

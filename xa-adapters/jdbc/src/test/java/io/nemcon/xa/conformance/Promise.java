@@ -68,7 +68,12 @@ enum Promise {
             "lost commits",
             "A database that comes back from a restore or failover without committed transactions takes no new work, and"
                     + " an incident reports the loss",
-            ServerPromises::detectsCommitsLostByRestore);
+            ServerPromises::detectsCommitsLostByRestore),
+    RESTORED_DUMP(
+            "restored dump",
+            "The same holds if a dump is loaded into the running server while no application runs, and other programs"
+                    + " write there afterwards",
+            ServerPromises::detectsDumpRestoredWhileStopped);
 
     interface Check {
         void verify(ContractCase test) throws Exception;

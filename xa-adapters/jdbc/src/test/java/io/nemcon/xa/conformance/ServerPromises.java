@@ -174,13 +174,25 @@ final class ServerPromises {
         try (ContractApplication before = test.open()) {
             before.transfer(1);
         }
-        Product.Backup backup = test.combination().product().backUp();
+        Product product = test.combination().product();
+        boolean hasServer = product != Product.DERBY && product != Product.FIREBIRD;
+        Product.Backup backup = hasServer ? product.backUp() : Dump.take(test);
         ContractApplication application = test.open();
         for (int i = 0; i < 10; i++) {
             application.transfer(1);
         }
 
+        if (!hasServer || test.combination() == DatabaseAndMode.H2_TWO_PHASE) {
+            // The dump has no markers, and H2 leaves none.
+            eventually().until(() -> application.counters().ofEndedSessions().isEmpty());
+        }
+
         backup.restore();
+        if (!hasServer) { // The connections stay open, so the loss is found by the next periodic check.
+            eventually().untilAsserted(() -> assertThatThrownBy(
+                            () -> application.orders().getConnection().close())
+                    .hasMessageContaining("is suspended by incident"));
+        }
 
         // A broken connection may cause another error first. If any transfer succeeds, the balance check below fails.
         eventually().untilAsserted(() -> assertThatThrownBy(() -> application.transfer(2))
@@ -188,5 +200,28 @@ final class ServerPromises {
         assertThat(application.incidents()).contains(IncidentKind.RESOURCE_SET_BACK);
         assertThat(test.withdrawnAmount(1)).isEqualTo(1);
         test.assertTransferred(2, 0);
+    }
+
+    static void detectsDumpRestoredWhileStopped(ContractCase test) throws Exception {
+        try (ContractApplication first = test.open()) {
+            first.transfer(1);
+        }
+        Dump dump = Dump.take(test);
+        try (ContractApplication second = test.open()) {
+            second.transfer(1);
+        }
+
+        dump.restore();
+        try (Connection other = test.database().connect()) {
+            for (int i = 0; i < 50; i++) {
+                ContractCase.execute(other, "update account set balance = balance + 1 where id = 9");
+            }
+        }
+
+        ContractApplication application = test.open();
+        assertThatThrownBy(() -> application.transfer(2)).hasMessageContaining("is suspended by incident");
+        assertThat(application.incidents()).containsExactly(IncidentKind.RESOURCE_SET_BACK);
+        assertThat(test.withdrawnAmount(1)).isEqualTo(1);
+        assertThat(test.depositedAmount(1)).isEqualTo(2);
     }
 }

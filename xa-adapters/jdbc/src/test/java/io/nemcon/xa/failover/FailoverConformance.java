@@ -330,6 +330,7 @@ abstract class FailoverConformance {
             for (Mode mode : MODES) {
                 shop.transfer(mode, 1);
             }
+            await().atMost(TIMEOUT).until(shop::areAllCounted);
             awaitReplication(primary, replica);
             replica.execute("stop replica");
             primary.execute("stop replica");
@@ -439,16 +440,20 @@ abstract class FailoverConformance {
         createDatabases(modes);
         try (ReplicatedShop shop = openShop(modes, proxyAddress())) {
             shop.transfer(Mode.TWO_PHASE, 1);
+            await().atMost(TIMEOUT).until(shop::areAllCounted);
             primary.execute(
                     "use " + database,
                     "create table backup like nemcon_witness",
-                    "insert into backup select * from nemcon_witness");
+                    "insert into backup select * from nemcon_witness",
+                    "create table counters like nemcon_counter",
+                    "insert into counters select * from nemcon_counter");
             shop.transfer(Mode.TWO_PHASE, 2);
 
             primary.execute(
                     "use " + database,
                     "delete from transfer where id = 2",
-                    "rename table nemcon_witness to lost, backup to nemcon_witness");
+                    "rename table nemcon_witness to lost, backup to nemcon_witness, nemcon_counter to lost_counters,"
+                            + " counters to nemcon_counter");
 
             await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> portOf(shop.source(Mode.TWO_PHASE)))
                     .hasMessageContaining(SUSPENDED_MESSAGE));
@@ -456,8 +461,14 @@ abstract class FailoverConformance {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"truncate table nemcon_witness", "drop table nemcon_witness"})
-    void truncatedOrDroppedCommitMarkerTableIsNotMistakenForRestore(String cleanUp) throws Exception {
+    @ValueSource(
+            strings = {
+                "truncate table nemcon_witness",
+                "drop table nemcon_witness",
+                "truncate table nemcon_counter",
+                "drop table nemcon_counter"
+            })
+    void truncatedOrDroppedTableIsNotMistakenForRestore(String cleanUp) throws Exception {
         Set<Mode> modes = Set.of(Mode.TWO_PHASE);
         createDatabases(modes);
         try (ReplicatedShop shop = openShop(modes, proxyAddress())) {

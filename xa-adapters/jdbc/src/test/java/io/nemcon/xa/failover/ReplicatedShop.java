@@ -4,6 +4,7 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.fixtures.database.PlainSql;
@@ -81,6 +82,19 @@ final class ReplicatedShop implements AutoCloseable {
 
     int countTransfersInH2() throws SQLException {
         return PlainSql.number(h2Source, "select count(*) from transfer");
+    }
+
+    /** Whether the ledger knows a step of the commit counter in each database. */
+    boolean areAllCounted() throws Exception {
+        for (NemconDataSource source : sources.values()) {
+            Answer known = nemcon.agentPort()
+                    .query(new DeciderQuery.Counters(source.name()))
+                    .get();
+            if (((Answer.PrimaryAnswer.Counters) known).all().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean hasIncident(IncidentKind kind) throws Exception {

@@ -272,10 +272,10 @@ class MySqlAdapterIT {
         }
 
         @Test
-        void saysAtStartUpThatLocalModeNeedsGtidsToNoticeLostCommits() throws SQLException {
+        void localModeNeedsNoGtids() throws SQLException {
             TestMySql.execute("set global gtid_mode = ON_PERMISSIVE", "set global gtid_mode = OFF_PERMISSIVE");
             try (NemconDataSource orders = builder(url).mode(Mode.LOCAL).build()) {
-                assertThat(orders.limits()).contains("gtid_mode");
+                assertThat(orders.limits()).doesNotContain("gtid_mode", ServerState.UNDETECTED_RESTORE_WARNING);
             } finally {
                 TestMySql.execute("set global gtid_mode = ON_PERMISSIVE", "set global gtid_mode = ON");
             }
@@ -300,7 +300,7 @@ class MySqlAdapterIT {
         }
 
         @Test
-        void theDoctorKnowsInLocalModeThatGtidsShowARestore() throws SQLException {
+        void theDoctorDoesNotWarnOfUndetectedRestoresInLocalMode() throws SQLException {
             assertThat(findingsInLocalMode(TestMySql.USER))
                     .extracting(Finding::words)
                     .noneMatch(words -> words.contains(ServerState.UNDETECTED_RESTORE_WARNING));

@@ -8,6 +8,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.VitalSigns;
+import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.client.AgentPort;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -17,6 +18,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Decision;
@@ -173,9 +175,15 @@ class AllModesRecoveryIT {
             nemcon.agentPort()
                     .request(new SessionCommand.RegisterAgent(NAME, 0))
                     .get();
-            long timelineOfAnotherServer = -7;
-            SessionCommand reached = new DeciderCommand.Reached(NAME, timelineOfAnotherServer, 1);
-            eventually().until(() -> !(nemcon.agentPort().request(reached).get() instanceof Result.Refused));
+            TestMySql.execute(
+                    "create table " + DATABASE + ".nemcon_counter (writer bigint primary key, steps bigint not null)",
+                    "insert into " + DATABASE + ".nemcon_counter values (0, 77), (5, 1)");
+            long table = CounterRows.checksum(DATABASE + ".nemcon_counter");
+            Counter lostStep = new Counter(nemcon.agentPort().session(), table, 77, 0, 5, 2);
+            SessionCommand counted = new DeciderCommand.Counted(NAME, lostStep, true, List.of());
+            eventually()
+                    .ignoreExceptions()
+                    .until(() -> nemcon.agentPort().request(counted).get() instanceof Result.Done);
             ParticipantAgent.of(nemcon).register(agent);
 
             eventually().untilAsserted(() -> assertThat(incidents(nemcon))

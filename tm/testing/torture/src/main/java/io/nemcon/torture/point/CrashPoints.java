@@ -329,7 +329,7 @@ public final class CrashPoints {
             before(
                     CrashPoint.AGENT_BEFORE_STANDING_ASKED,
                     AGENT_PACKAGE + "RestoreDetector.checkResource",
-                    3,
+                    4,
                     COORDINATOR_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_STANDING_ASKED,
@@ -354,7 +354,7 @@ public final class CrashPoints {
             before(
                     CrashPoint.AGENT_BEFORE_STANDING_ASKED,
                     AGENT_PACKAGE + "RestoreDetector.findLostCommitEvidence",
-                    2,
+                    3,
                     COORDINATOR_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_SET_BACK_REPORTED,

@@ -1,7 +1,6 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.harness.database.BankBackup;
 import io.nemcon.harness.database.BankServer;
@@ -15,8 +14,10 @@ import io.nemcon.torture.plan.Setup;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -161,15 +162,15 @@ final class Failovers implements AutoCloseable {
 
     /**
      * MariaDB and MySQL may lose the last second of work of killed apps unnoticed (docs/incidents.md). So this waits
-     * for two more reports of commits, of which the first may be an old one. MariaDB in undo mode makes no reports.
+     * until one app has reported two more steps of its commit counter, of which the first may be an old one.
      */
     private void requireNewReports() throws IOException, InterruptedException {
-        Set<Answer.LogPosition> seen = new HashSet<>();
+        Map<Long, Set<Long>> stepsByWriter = new HashMap<>();
         boolean reported = await(TIMEOUT, () -> {
-            Answer.LogPosition newest = operator.newestCommit(server.bank().name());
-            seen.add(newest);
-            return seen.size() > 2
-                    || (newest.timeline() == 0 && server.login("").isInUndoMode());
+            operator.counters(server.bank().name()).forEach(counter -> stepsByWriter
+                    .computeIfAbsent(counter.writer(), writer -> new HashSet<>())
+                    .add(counter.steps()));
+            return stepsByWriter.values().stream().anyMatch(steps -> steps.size() > 2);
         });
         if (!reported) {
             throw new IOException("the apps reported no commits to the group in " + TIMEOUT.toSeconds() + " s");

@@ -119,9 +119,11 @@ final class Operator implements AutoCloseable {
                         .toList();
     }
 
-    /** Returns the newest commit in this database that apps have reported; its timeline is 0 if there is none. */
-    Answer.LogPosition newestCommit(String database) throws IOException, InterruptedException {
-        return (Answer.LogPosition) answer(group.query(new DeciderQuery.LogPosition(new ResourceName(database))));
+    /** Returns the steps of commit counters in this database that apps have reported last. */
+    List<Answer.PrimaryAnswer.Counter> counters(String database) throws IOException, InterruptedException {
+        return ((Answer.PrimaryAnswer.Counters)
+                        answer(group.query(new DeciderQuery.Counters(new ResourceName(database)))))
+                .all();
     }
 
     /** Only one database loses work in a run, so the branches that are held there are to be committed. */

@@ -1,0 +1,29 @@
+package io.nemcon.agent.internal;
+
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the commit counters in a database, over the connection that is being checked. */
+public interface CounterReader<X extends Exception> {
+
+    /** Returns null if they can't be compared, because the server may lag behind or this user may not read them. */
+    @Nullable
+    CounterRows readCounters() throws X;
+
+    /** Whether a database with this identity can succeed the previous one only if it has the same stored id. */
+    boolean needsStoredId(String previousIdentity, String identity) throws X;
+
+    /** Called with the steps that a check has found in the database. */
+    default void onVerified(List<Counter> counters) {}
+
+    /** Returns the data source whose commits this process has to count; null if there is none. */
+    default @Nullable CountedDatabase countedDatabase() {
+        return null;
+    }
+
+    /** Implemented by the positions and resources of databases that have commit counters. */
+    interface Owner<X extends Exception> {
+        CounterReader<X> counters();
+    }
+}

@@ -1,0 +1,61 @@
+package io.nemcon.agent.internal;
+
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What the counter table of a database contains.
+ *
+ * @param database the random id in the table; 0 if the table is missing or empty
+ * @param server a checksum of the server's id; 0 if it is unknown
+ * @param steps by writer
+ */
+public record CounterRows(String tableName, long database, long server, Map<Long, Long> steps) {
+
+    /** Returns a checksum that is 0 only for the empty text. */
+    public static long checksum(String text) {
+        return text.isEmpty()
+                ? 0
+                : UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
+    }
+
+    /** Returns the checksum of the table's name, which is the same however a driver quotes it. */
+    public long table() {
+        return checksum(tableName.replaceAll("[\"`]", "").toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether the counter was written to a table of this name that has had another id. */
+    public boolean hasOtherIdThan(Counter counter) {
+        return counter.table() == table() && counter.database() != database;
+    }
+
+    /**
+     * Describes how these rows show that the database has lost this step; empty if they do not.
+     *
+     * @param mustHaveTable whether a table that is gone counts as lost if the server has changed too. Otherwise, and
+     *     always on the same server, somebody has dropped or emptied it on purpose
+     */
+    public Optional<String> lossOf(Counter counter, boolean mustHaveTable) {
+        if (counter.table() != table() || counter.steps() == 0) {
+            return Optional.empty();
+        }
+        if (counter.database() != database) {
+            return mustHaveTable && server != 0 && counter.server() != 0 && server != counter.server()
+                    ? Optional.of("the server was restarted or replaced, and the table " + tableName
+                            + " is missing, empty or another one: this is a state from before the first transaction over"
+                            + " several databases, a schema that was cleaned, or another database")
+                    : Optional.empty();
+        }
+        long found = steps.getOrDefault(counter.writer(), 0L);
+        return found >= counter.steps()
+                ? Optional.empty()
+                : Optional.of("the commit counter of session " + counter.session() + " had reached " + counter.steps()
+                        + ", but its row in " + tableName + (found == 0 ? " is missing" : " has " + found)
+                        + ". A process raises its counter once a second while it commits, so its last commits are"
+                        + " missing, and those of others from the same time on");
+    }
+}

@@ -1,0 +1,40 @@
+package io.nemcon.xa.failover;
+
+import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.Witness;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that a mode's branches commit together with their work. Thread-safe. */
+public interface CommitMarkers {
+
+    /** Implemented by a database whose branches leave such rows. */
+    interface Owner {
+        CommitMarkers commitMarkers();
+    }
+
+    /** Why a committed branch has no row. */
+    enum Absence {
+        /** The branch is prepared again, so recovery deals with it. */
+        PREPARED,
+        /** The purge watermark has passed it. */
+        PURGED,
+        /** Its table was dropped or emptied, or this is a state from before its first use. */
+        TABLE_GONE,
+        /** An agent purges the row after a minute, or earlier if a clock is wrong, and leaves no trace of that. */
+        LOST_OR_PURGED,
+        LOST
+    }
+
+    default boolean hasRow(Witness witness) {
+        return witness.isPresent();
+    }
+
+    /** Looks up one key. Works inside a transaction, and may throw if the table is missing. */
+    boolean contains(Connection connection, BranchId branch) throws SQLException;
+
+    /** Returns null if the row is there. The connection is in auto-commit mode. */
+    @Nullable
+    Absence absenceOf(Connection connection, BranchId branch, Witness witness) throws SQLException;
+}

@@ -1,0 +1,264 @@
+package io.nemcon.xa.failover;
+
+import io.nemcon.agent.internal.CounterReader;
+import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.xa.handle.ConnectionErrors;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Adapters;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of commit counters, in SQL that every database understands. Subclasses add what one kind of database needs.
+ * Each writer has a row, and one more row holds the database's random id. Immutable.
+ */
+public class CounterTable {
+
+    /** Implemented by the adapters of databases that have a subclass. */
+    public interface Provider {
+        /** Returns the name by which JDBC's metadata calls the database. */
+        String productName();
+
+        /** @param connection a new one, whose schema is still the default */
+        CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException;
+    }
+
+    protected static final String NAME = "nemcon_counter";
+
+    /** The key of the row that has the id. */
+    private static final long ID_KEY = 0;
+
+    private static final long ID_BOUND = 1_000_000_000_000_000L;
+
+    private static final int TIMEOUT_SECONDS = 5;
+
+    /** Beginnings of SQLSTATEs for broken connections, locks that others hold, and time that is over. */
+    private static final List<String> NO_ANSWER = List.of("08", "40", "55", "57", "70", "HY008", "HYT", "XCL52");
+
+    private final String name;
+
+    protected CounterTable(String name) {
+        this.name = name;
+    }
+
+    /** @param connection a new one, whose schema is still the default */
+    public static CounterTable of(Connection connection, AdapterSettings settings) throws SQLException {
+        String product = connection.getMetaData().getDatabaseProductName();
+        Optional<Provider> provider = Adapters.all()
+                .filter(Provider.class::isInstance)
+                .map(Provider.class::cast)
+                .filter(adapter -> adapter.productName().equals(product))
+                .findFirst();
+        return provider.isPresent()
+                ? provider.get().counterTable(connection, settings)
+                : new CounterTable(OwnTables.qualify(NAME, connection, settings));
+    }
+
+    public final String name() {
+        return name;
+    }
+
+    // ---- what differs between databases
+
+    /** Whether the server may lack commits only for the moment, as a replica or a member of a cluster may. */
+    protected boolean mayLag(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /** Whether a table that is gone says anything. It does not if the database has better evidence. */
+    protected boolean isExpectedOnOtherServer() {
+        return true;
+    }
+
+    /** See {@link CounterReader#needsStoredId}. */
+    public boolean needsStoredId(String previousIdentity, String identity) {
+        return false;
+    }
+
+    /** Returns false if the catalog shows that there is no table. The connection is in auto-commit mode. */
+    protected boolean mayExist(Connection connection) throws SQLException {
+        return true;
+    }
+
+    /** Like {@link #mayExist}, but may also return false for a table that this user has no privileges on. */
+    protected boolean isListed(Connection connection) throws SQLException {
+        return true;
+    }
+
+    /** Whether this refusal of a query means that there is no table, and not that this user may not read it. */
+    protected boolean saysMissing(SQLException refusal) {
+        return true;
+    }
+
+    /**
+     * Returns why this user can't create or write the table, as far as that shows without trying; empty if nothing does. The
+     * connection is in auto-commit mode.
+     */
+    public Optional<String> obstacle(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
+    protected List<String> createSql() {
+        return List.of(
+                "CREATE TABLE " + name + " (writer NUMERIC(18) NOT NULL PRIMARY KEY, steps NUMERIC(18) NOT NULL)");
+    }
+
+    protected String grantSql(String user) {
+        return "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name + " TO " + user;
+    }
+
+    /** Returns what an administrator has to run so that this user can count commits. */
+    public final String createAndGrantSql(String user) {
+        return String.join("; ", createSql()) + "; " + grantSql(user);
+    }
+
+    /** Says what it means that commits are not counted. */
+    public String consequence() {
+        return "a restore or a failover that loses commits may go unnoticed";
+    }
+
+    /** Called first in the transaction of a step. */
+    protected void beginStep(Connection connection) throws SQLException {}
+
+    /** Called last in the transaction of a step, and may commit it. */
+    protected void endStep(Connection connection) throws SQLException {}
+
+    /** Called after a step. Returns false if it is not known to be on disk. */
+    protected boolean force(Connection connection) throws SQLException {
+        return false;
+    }
+
+    // ---- reading
+
+    /**
+     * Returns all rows, or null if this user may not read them. The query runs in a transaction, because a proxy may send
+     * others to a replica.
+     *
+     * @param connection in auto-commit mode
+     */
+    final @Nullable CounterRows read(Connection connection, String server) throws SQLException {
+        if (!mayExist(connection)) {
+            return rowsOf(Map.of(), server);
+        }
+        CounterRows rows;
+        connection.setAutoCommit(false);
+        try {
+            rows = select(connection, server, null);
+        } catch (SQLException e) {
+            if (isNoAnswer(connection, e)) {
+                throw e;
+            }
+            rows = saysMissing(e) ? rowsOf(Map.of(), server) : null;
+        }
+        connection.rollback();
+        connection.setAutoCommit(true);
+        return rows;
+    }
+
+    /** @param writer null for all rows */
+    final CounterRows select(Connection connection, String server, @Nullable Long writer) throws SQLException {
+        Map<Long, Long> steps = new HashMap<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            try (ResultSet rows = statement.executeQuery("SELECT writer, steps FROM " + name
+                    + (writer == null ? "" : " WHERE writer IN (" + ID_KEY + ", " + writer + ")"))) {
+                while (rows.next()) {
+                    steps.put(rows.getLong(1), rows.getLong(2));
+                }
+            }
+        }
+        return rowsOf(steps, server);
+    }
+
+    private CounterRows rowsOf(Map<Long, Long> steps, String server) {
+        return new CounterRows(
+                name,
+                steps.getOrDefault(ID_KEY, 0L),
+                isExpectedOnOtherServer() ? CounterRows.checksum(server) : 0,
+                steps);
+    }
+
+    /** Whether the error says nothing of the table or the user's privileges. */
+    static boolean isNoAnswer(Connection connection, SQLException e) throws SQLException {
+        String state = String.valueOf(e.getSQLState());
+        if (e instanceof SQLTransientException
+                || ConnectionErrors.isConnectionError(e)
+                || NO_ANSWER.stream().anyMatch(state::startsWith)) {
+            return true;
+        }
+        if (!connection.getAutoCommit()) {
+            connection.rollback();
+        }
+        return !connection.isValid(TIMEOUT_SECONDS);
+    }
+
+    // ---- writing
+
+    /** Creates the table and its id, unless they are there or another process does so at the same time. */
+    final void createIfMissing(Connection connection) throws SQLException {
+        if (hasId(connection)) {
+            return;
+        }
+        SQLException refusal = null;
+        for (String sql : createSql()) {
+            try {
+                execute(connection, sql);
+            } catch (SQLException e) {
+                refusal = refusal == null ? e : refusal;
+            }
+        }
+        try {
+            insert(connection, ID_KEY, ThreadLocalRandom.current().nextLong(1, ID_BOUND));
+        } catch (SQLException e) {
+            if (!hasId(connection)) {
+                throw refusal == null ? e : refusal;
+            }
+        }
+    }
+
+    final boolean hasId(Connection connection) throws SQLException {
+        CounterRows rows = isListed(connection) ? read(connection, "") : null;
+        return rows != null && rows.database() != 0;
+    }
+
+    final void insert(Connection connection, long writer, long steps) throws SQLException {
+        execute(connection, "INSERT INTO " + name + " (writer, steps) VALUES (" + writer + ", " + steps + ")");
+    }
+
+    /** Never lowers the row, because an earlier step that got no answer may still arrive. */
+    final void raise(Connection connection, long writer, long steps) throws SQLException {
+        String sql = "UPDATE " + name + " SET steps = " + steps + " WHERE writer = " + writer + " AND steps < " + steps;
+        if (execute(connection, sql) != 1) {
+            throw new SQLException("the row of this process in " + name + " has changed during its step", "40001");
+        }
+    }
+
+    final void delete(Connection connection, List<Long> writers) throws SQLException {
+        for (long writer : writers) {
+            execute(connection, "DELETE FROM " + name + " WHERE writer = " + writer);
+        }
+    }
+
+    private static int execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            return statement.executeUpdate(sql);
+        }
+    }
+
+    protected static @Nullable String queryString(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next() ? row.getString(1) : null;
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.nemcon.xa.h2;
+
+import io.nemcon.xa.failover.CounterTable;
+import io.nemcon.xa.failover.OwnTables;
+import io.nemcon.xa.spi.AdapterSettings;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** The table of commit counters in H2, which writes a commit to its file only after a delay. Immutable. */
+final class H2CounterTable extends CounterTable {
+
+    private static final String ADMIN_RIGHTS_REQUIRED = "90040";
+
+    H2CounterTable(Connection connection, AdapterSettings settings) throws SQLException {
+        super(OwnTables.qualify(NAME, connection, settings));
+    }
+
+    /** Reads the catalog, because H2 would write the error of a query on a missing table to its trace file. */
+    @Override
+    protected boolean mayExist(Connection connection) throws SQLException {
+        return queryString(
+                        connection, "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = '" + NAME + "'")
+                != null;
+    }
+
+    @Override
+    protected boolean force(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CHECKPOINT SYNC");
+            return true;
+        } catch (SQLException e) {
+            if (!ADMIN_RIGHTS_REQUIRED.equals(e.getSQLState())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}
