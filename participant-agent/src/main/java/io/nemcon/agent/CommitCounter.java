@@ -66,7 +66,7 @@ final class CommitCounter {
 
     private boolean needsNewRow;
     private DeciderCommand.@Nullable Counted unreported;
-    private boolean warnedOfOldLedger;
+    private boolean warned;
 
     CommitCounter(AgentPort port, ResourceName resource, CountedDatabase database, AgentThreads threads) {
         this.port = port;
@@ -139,7 +139,8 @@ final class CommitCounter {
         PrimaryAnswer.Counters known =
                 coordinator.queryIfKnown(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
         if (known == null || !known.supported()) {
-            giveUpForOldLedger();
+            unreported = null;
+            giveUp();
             return null;
         }
         List<Counter> own = known.all().stream()
@@ -199,16 +200,17 @@ final class CommitCounter {
     }
 
     /** The version of an embedded ledger is raised soon after its start, so its commits can wait for that. */
-    private void giveUpForOldLedger() {
+    private void giveUp() {
         if (port.isEmbedded()) {
             return;
         }
         database.forgetCommits();
-        if (!warnedOfOldLedger) {
-            warnedOfOldLedger = true;
+        if (!warned) {
+            warned = true;
             LOG.warn(
-                    "resource {}: a restore or a failover that loses commits may go unnoticed until all nodes of the group"
-                            + " are upgraded, because commit counters need ledger version {}",
+                    "resource {}: a restore or a failover that loses commits may go unnoticed, because the group keeps no"
+                            + " commit counters for it. They need ledger version {} on all nodes, and are off after"
+                            + " 'nemcon resource bind --any-server'",
                     resource,
                     LedgerVersions.WITH_COUNTERS);
         }

@@ -245,6 +245,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         }
         Resources.Resource resource = ledger.resources.find(command.resource());
         boolean accepted = resource != null
+                && !resource.binding.anyServer
                 && command.counter().session().equals(sender)
                 && ledger.incidents.setBack(resource.name) == null
                 && resource.counters.counted(command, ledger.sessions::isAlive);

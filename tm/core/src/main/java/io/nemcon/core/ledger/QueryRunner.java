@@ -48,9 +48,10 @@ final class QueryRunner {
             return new PrimaryRules(ledger).servers(question.resource(), question.agent());
         } else if (query instanceof DeciderQuery.Counters question) {
             Resources.Resource resource = ledger.resources.find(question.resource());
-            return resource == null || resource.counters.isEmpty()
-                    ? new Answer.PrimaryAnswer.Counters(
-                            ledger.version >= LedgerVersions.WITH_COUNTERS, List.of(), List.of())
+            boolean supported =
+                    ledger.version >= LedgerVersions.WITH_COUNTERS && (resource == null || !resource.binding.anyServer);
+            return resource == null || !supported
+                    ? new Answer.PrimaryAnswer.Counters(supported, List.of(), List.of())
                     : resource.counters.answer(ledger.sessions::isAlive);
         } else if (query instanceof DeciderQuery.Aliases) {
             return new PrimaryRules(ledger).aliases();

@@ -541,7 +541,7 @@ public sealed interface Answer
         /**
          * Answers {@link DeciderQuery.Counters}.
          *
-         * @param supported whether the ledger's version keeps counters
+         * @param supported false if the ledger's version keeps no counters, or the resource may have several primaries
          */
         record Counters(boolean supported, List<Counter> ofLivingSessions, List<Counter> ofEndedSessions)
                 implements PrimaryAnswer {

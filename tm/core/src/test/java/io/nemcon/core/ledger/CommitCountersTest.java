@@ -114,6 +114,15 @@ class CommitCountersTest {
     }
 
     @Test
+    void aResourceWithSeveralPrimariesHasNoCounters() {
+        apply(new Command.FromOperator(
+                "ann", "a cluster", new OperatorCommand.BindResource(ORDERS, OperatorCommand.BindResource.ANY)));
+
+        assertThat(raise(step(shop, 1, 2))).isFalse();
+        assertThat(counters()).isEqualTo(new PrimaryAnswer.Counters(false, List.of(), List.of()));
+    }
+
+    @Test
     void beyondTheLimitTheOldestStepIsForgotten() {
         CommitCounters counters = new CommitCounters();
         for (int i = 1; i <= Counted.COUNTERS_MAX + 1; i++) {

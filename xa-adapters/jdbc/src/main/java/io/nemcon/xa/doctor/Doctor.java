@@ -9,6 +9,7 @@ import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.ConnectionPool;
@@ -138,6 +139,7 @@ public final class Doctor {
                 try (Connection connection = pool.getConnection()) {
                     ServerTimeouts.check(connection, !(adapter instanceof VendorAdapter))
                             .ifPresent(found::add);
+                    CounterTable.check(connection, settings).ifPresent(found::add);
                 }
                 return found;
             }

@@ -5,6 +5,7 @@ import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.timeouts.ServerTimeouts;
@@ -29,6 +30,7 @@ final class LocalExamination {
             DatabaseMetaData facts = connection.getMetaData();
             List<Finding> findings = new ArrayList<>(LocalDatabase.findings(connection, settings));
             ServerTimeouts.check(connection, false).ifPresent(findings::add);
+            CounterTable.check(connection, settings).ifPresent(findings::add);
             return new Facts(
                     facts.getDatabaseProductName() + " " + facts.getDatabaseProductVersion(),
                     facts.getDriverName() + " " + facts.getDriverVersion(),

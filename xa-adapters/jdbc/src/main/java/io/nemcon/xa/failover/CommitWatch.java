@@ -46,7 +46,9 @@ public final class CommitWatch {
     /** The server that was admitted last; see {@link PrimaryServer#of}. */
     private volatile String server = "";
 
-    private volatile boolean serverMayLag;
+    /** Whether the server is one of several primaries, or not the one that the coordinator knows by this name. */
+    private volatile boolean uncountable;
+
     private volatile boolean started;
     private volatile @Nullable Counter ownStep;
 
@@ -60,7 +62,7 @@ public final class CommitWatch {
 
     /** Returns what is called when this branch, which is just beginning, has committed; null if commits are not counted. */
     public @Nullable Function<Witness, CompletableFuture<Void>> listenerFor(BranchId branch) {
-        if (!started || serverMayLag) {
+        if (!started || uncountable) {
             return null;
         }
         RecentCommits.Moment began = now(server);
@@ -156,6 +158,7 @@ public final class CommitWatch {
         private final boolean mayLag;
         private final boolean showsLoss;
         private @Nullable List<Counter> verified;
+        private boolean stranger;
 
         private Check(Position<SQLException> own, Connection pooled, String found, boolean mayLag, boolean showsLoss) {
             super(own);
@@ -178,7 +181,7 @@ public final class CommitWatch {
         /** Called when the coordinator has let work begin on this server. */
         public void onAdmitted() {
             server = found;
-            serverMayLag = mayLag;
+            uncountable = mayLag || stranger;
             List<Counter> steps = verified;
             if (steps != null) {
                 Counter own = ownStep;
@@ -201,6 +204,12 @@ public final class CommitWatch {
             return evidence.isEmpty() && !mayLag
                     ? inAutoCommit(pooled, () -> lossOfOwnCommit(pooled, found)).orElse("")
                     : evidence;
+        }
+
+        @Override
+        public boolean goesOnAsStranger(String reason) {
+            stranger = super.goesOnAsStranger(reason);
+            return stranger;
         }
 
         @Override

@@ -194,11 +194,9 @@ public final class CounterSteps implements CountedDatabase {
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.warn(
-                    "resource {}: {}, because the table {} can't be written ({}). An administrator has to run {}",
+                    "resource {}: {}. An administrator has to run {}",
                     settings.name(),
-                    table.consequence(),
-                    table.name(),
-                    why,
+                    table.describeRefusal(why),
                     table.createAndGrantSql(settings.userInWords()));
         }
     }

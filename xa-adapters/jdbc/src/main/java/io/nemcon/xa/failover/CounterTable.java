@@ -2,6 +2,7 @@ package io.nemcon.xa.failover;
 
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -103,8 +104,30 @@ public class CounterTable {
      * Returns why this user can't create or write the table, as far as that shows without trying; empty if nothing does. The
      * connection is in auto-commit mode.
      */
-    public Optional<String> obstacle(Connection connection) throws SQLException {
+    protected Optional<String> obstacle(Connection connection) throws SQLException {
         return Optional.empty();
+    }
+
+    /** Like {@link #obstacle}, but may send statements that fail on purpose, which a driver may log. Changes nothing. */
+    protected Optional<String> probe(Connection connection) throws SQLException {
+        return obstacle(connection);
+    }
+
+    /** Returns a finding for the doctor if this user is known to be unable to count commits. */
+    public static Optional<Finding> check(Connection connection, AdapterSettings settings) throws SQLException {
+        CounterTable table = of(connection, settings);
+        connection.setAutoCommit(true);
+        return table.mayLag(connection)
+                ? Optional.empty()
+                : table.probe(connection)
+                        .map(why -> Finding.note(
+                                "commit counter",
+                                table.describeRefusal(why),
+                                table.createAndGrantSql(settings.userInWords())));
+    }
+
+    final String describeRefusal(String why) {
+        return consequence() + ", because the table " + name + " can't be written (" + why + ")";
     }
 
     protected List<String> createSql() {
@@ -112,17 +135,17 @@ public class CounterTable {
                 "CREATE TABLE " + name + " (writer NUMERIC(18) NOT NULL PRIMARY KEY, steps NUMERIC(18) NOT NULL)");
     }
 
-    protected String grantSql(String user) {
+    private String grantSql(String user) {
         return "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name + " TO " + user;
     }
 
     /** Returns what an administrator has to run so that this user can count commits. */
-    public final String createAndGrantSql(String user) {
+    final String createAndGrantSql(String user) {
         return String.join("; ", createSql()) + "; " + grantSql(user);
     }
 
     /** Says what it means that commits are not counted. */
-    public String consequence() {
+    protected String consequence() {
         return "a restore or a failover that loses commits may go unnoticed";
     }
 

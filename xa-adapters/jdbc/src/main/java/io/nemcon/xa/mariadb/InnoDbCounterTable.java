@@ -6,6 +6,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** The table of commit counters in MariaDB and MySQL, beside that of the commit markers. Immutable. */
 final class InnoDbCounterTable extends CounterTable {
@@ -36,6 +37,24 @@ final class InnoDbCounterTable extends CounterTable {
                                 + "' AND CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) = "
                                 + WitnessTable.text(name().replace("`", "")))
                 != null;
+    }
+
+    /** The server checks the privileges first, and only then finds a missing table, or two columns of one name. */
+    @Override
+    protected Optional<String> probe(Connection connection) throws SQLException {
+        if (!isListed(connection)
+                && !MySqlDecisionTable.isAllowed(connection, "CREATE TABLE " + name() + " (writer INT, writer INT)")) {
+            return Optional.of("this user may not create it");
+        }
+        for (String sql : List.of(
+                "INSERT INTO " + name() + " (writer, steps) SELECT 0, 0 FROM DUAL WHERE FALSE",
+                "UPDATE " + name() + " SET steps = 0 WHERE writer = -1",
+                "DELETE FROM " + name() + " WHERE writer = -1")) {
+            if (!MySqlDecisionTable.isAllowed(connection, sql)) {
+                return Optional.of("this user lacks privileges on it");
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class MySqlDecisionTable extends QualifiedTable {
                 : Optional.of("this user lacks the privilege to create the decision table");
     }
 
-    private static boolean isAllowed(Connection connection, String sql) throws SQLException {
+    static boolean isAllowed(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
             return true;

@@ -62,7 +62,7 @@ final class PostgresCounterTable extends CounterTable {
     }
 
     @Override
-    public Optional<String> obstacle(Connection connection) throws SQLException {
+    protected Optional<String> obstacle(Connection connection) throws SQLException {
         String mayWrite = queryString(connection, MAY_WRITE);
         if (mayWrite == null) {
             return Optional.ofNullable(queryString(connection, CREATE_OBSTACLE));
@@ -81,7 +81,7 @@ final class PostgresCounterTable extends CounterTable {
     }
 
     @Override
-    public String consequence() {
+    protected String consequence() {
         return "only transaction ids show lost commits, which misses a restored dump and ids that were used again";
     }
 
