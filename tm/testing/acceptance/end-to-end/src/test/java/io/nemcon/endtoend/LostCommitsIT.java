@@ -1,0 +1,178 @@
+package io.nemcon.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.client.Nemcon;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
+import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.harness.database.BankBackup;
+import io.nemcon.harness.database.BankServer;
+import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A group notices lost commits by their counters, also when no application was running during the restore. */
+class LostCommitsIT extends EndToEnd {
+
+    private static final String SUSPENDED = "is suspended by incident";
+
+    private String node;
+    private BankServer orders;
+    private BankServer stock;
+
+    @Test
+    void aRestoreIsNoticedAfterOthersHaveWrittenAndWorkResumesWhenItsIncidentIsClosed() throws Exception {
+        aRestoreIsNoticedAfterOthersHaveWrittenAndWorkResumesWhenItsIncidentIsClosed(
+                DatabaseKind.MYSQL, Mode.LOCAL, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POSTGRESQL, TWO_PHASE, true",
+        "POSTGRESQL, UNDO, true",
+        "MYSQL, TWO_PHASE, true",
+        "MYSQL, UNDO, true",
+        "MYSQL, LOCAL, false",
+        "MARIADB, TWO_PHASE, false",
+        "MARIADB, LOCAL, true"
+    })
+    @Tag("release")
+    void aRestoreIsNoticedAfterOthersHaveWrittenAndWorkResumesWhenItsIncidentIsClosed(
+            DatabaseKind kind, Mode mode, boolean backupHasCounters) throws Exception {
+        start(kind, mode);
+        if (backupHasCounters) {
+            transferAndStop(mode);
+        }
+        BankBackup backup = orders.backUp();
+        transferAndStop(mode);
+        transferAndStop(mode);
+        String table = kind == DatabaseKind.POSTGRESQL ? "nemcon_tx.nemcon_counter" : "nemcon_counter";
+        assertThat(PlainSql.number(orders.admin(), "select count(*) from " + table))
+                .as("the id, and the row of the last application")
+                .isEqualTo(2);
+
+        backup.restore();
+        for (int i = 0; i < 200; i++) {
+            PlainSql.execute(orders.admin(), "update account set balance = balance + " + (i % 2 == 0 ? 1 : -1));
+        }
+
+        Application application = new Application(mode);
+        assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
+        NemconShell operator = NemconShell.json(node);
+        String incident = String.valueOf(application.incidents().get(0).incident());
+        eventually().untilAsserted(() -> operator.expect(0, "incident", "close", incident, "--reason", "accepted"));
+        eventually().ignoreExceptions().until(application.transfers::transferred);
+
+        orders.lives().crash();
+        orders.startAgain();
+        eventually().ignoreExceptions().until(application.transfers::transferred);
+        assertThat(application.incidents()).isEmpty();
+    }
+
+    /** The server stands for what {@code pg_upgrade} makes of a cluster of version 9 that the group knows. */
+    @Test
+    void aNewerPostgresTakesOverANameOnlyWithTheStoredId() throws Exception {
+        start(DatabaseKind.POSTGRESQL, Mode.TWO_PHASE);
+        ResourceName name = new ResourceName("orders");
+        Nemcon former = connect(node, "former");
+        former.agentPort().request(new SessionCommand.RegisterAgent(name, 0)).get();
+        Counter step = new Counter(
+                former.agentPort().session(), CounterRows.checksum("nemcon_tx.nemcon_counter"), 77, 0, 5, 2);
+        eventually()
+                .ignoreExceptions()
+                .until(() -> former.agentPort()
+                                .request(new DeciderCommand.Counted(name, step, true, List.of()))
+                                .get()
+                        instanceof Result.Done);
+        former.agentPort()
+                .request(new SessionCommand.Recognize(name, "PostgreSQL 9, cluster 1, database 16384 'orders'", ""))
+                .get();
+        former.close();
+
+        Application stranger = new Application(Mode.TWO_PHASE);
+        assertThatThrownBy(() -> stranger.orders.getConnection())
+                .hasMessageContaining("knows another database by that name");
+        stranger.stop();
+
+        PlainSql.execute(
+                orders.admin(),
+                "create schema nemcon_tx; grant usage on schema nemcon_tx to public;"
+                        + " create table nemcon_tx.nemcon_counter (writer bigint primary key, steps bigint not null);"
+                        + " grant all on nemcon_tx.nemcon_counter to public;"
+                        + " insert into nemcon_tx.nemcon_counter values (0, 77), (5, 2)");
+        Application upgraded = new Application(Mode.TWO_PHASE);
+        upgraded.transfers.transfer(1);
+        assertThat(upgraded.incidents()).isEmpty();
+    }
+
+    private void start(DatabaseKind kind, Mode mode) throws Exception {
+        node = startNode("node");
+        orders = teardown.add(kind.startForFailovers("orders", folder, 20));
+        orders.bank().create(2, 0);
+        if (mode == Mode.UNDO) {
+            orders.useUndoLog("account");
+        }
+        stock = teardown.add(DatabaseKind.POSTGRESQL.start("stock", folder, 20));
+        stock.bank().create(2, 0);
+    }
+
+    private void transferAndStop(Mode mode) throws Exception {
+        Application application = new Application(mode);
+        application.transfers.transfer(3);
+        application.stop();
+    }
+
+    private final class Application {
+
+        private final Nemcon nemcon = connect(node, "shop");
+        private final NemconDataSource orders;
+        private final OneByOne transfers;
+
+        Application(Mode mode) throws SQLException {
+            orders = teardown.add(LostCommitsIT.this
+                    .orders
+                    .login("shop")
+                    .dataSource(nemcon)
+                    .mode(mode)
+                    .maximumPoolSize(2)
+                    .build());
+            transfers = new OneByOne(
+                    nemcon,
+                    orders,
+                    teardown.add(stock.login("shop")
+                            .dataSource(nemcon)
+                            .maximumPoolSize(2)
+                            .build()));
+        }
+
+        List<Answer.IncidentInfo> incidents() throws Exception {
+            Answer.Incidents open = (Answer.Incidents)
+                    nemcon.agentPort().query(Query.Incidents.open()).get();
+            return open.incidents().stream()
+                    .filter(one -> one.kind() == IncidentKind.RESOURCE_SET_BACK)
+                    .toList();
+        }
+
+        /** Closes the client first, which has to count the last commits while the pools are still open. */
+        void stop() {
+            nemcon.close();
+            transfers.from().close();
+            transfers.to().close();
+        }
+    }
+}
