@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Keeps this process's commit counter in one database, by which every process notices that the database has lost commits.
@@ -44,6 +45,9 @@ final class CommitCounter {
 
     private static final long CLOSE_TIMEOUT_MS = 3_000;
 
+    /** Shorter failures are those of a restart or an election, which others report. */
+    private static final int FAILED_ROUNDS_BEFORE_WARNING = 60;
+
     /** Every database can store numbers of 18 digits. */
     private static final long WRITER_BOUND = 999_999_999_999_999_999L;
 
@@ -64,6 +68,7 @@ final class CommitCounter {
     /** The value of the latest attempt. None is used twice, because an unanswered step may have been made. */
     private long steps;
 
+    private int failedRounds;
     private boolean needsNewRow;
     private DeciderCommand.@Nullable Counted unreported;
     private boolean warned;
@@ -102,8 +107,14 @@ final class CommitCounter {
         }
         try {
             stepAndReport(last);
+            failedRounds = 0;
         } catch (SQLException | GroupUnreachableException | RuntimeException failed) {
-            LOG.debug("resource {}: its commit counter could not be raised or reported", resource, failed);
+            LOG.atLevel(++failedRounds == FAILED_ROUNDS_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
+                    .log(
+                            "resource {}: its commit counter can't be raised or reported, so other processes would not"
+                                    + " notice a loss of this one's last commits: {}",
+                            resource,
+                            JdbcPasswords.masked(failed.toString()));
         } catch (InterruptedException closed) {
             return AgentThreads.UNTIL_WOKEN;
         }
@@ -111,8 +122,13 @@ final class CommitCounter {
             lastRound.complete(null);
         }
         boolean more = !last && (unreported != null || database.hasUncountedCommits());
-        dueNanos = more ? port.host().nanoTime() + intervalNanos : null;
-        return more ? STEP_INTERVAL_MS : AgentThreads.UNTIL_WOKEN;
+        dueNanos = more ? nowNanos + intervalNanos : null;
+        return more
+                ? Math.max(
+                        1,
+                        STEP_INTERVAL_MS
+                                - TimeUnit.NANOSECONDS.toMillis(port.host().nanoTime() - nowNanos))
+                : AgentThreads.UNTIL_WOKEN;
     }
 
     private void stepAndReport(boolean last) throws SQLException, GroupUnreachableException, InterruptedException {

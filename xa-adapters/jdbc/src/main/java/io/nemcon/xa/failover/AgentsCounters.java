@@ -62,7 +62,7 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
         if (counters.mayLag(connection)) {
             return null;
         }
-        CounterRows rows = counters.read(connection, PrimaryServer.of(connection));
+        CounterRows rows = counters.read(connection, PrimaryServer.of(connection), null);
         if (rows == null && !warned) {
             warned = true;
             LOG.warn(

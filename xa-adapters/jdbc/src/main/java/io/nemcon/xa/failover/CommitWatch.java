@@ -114,7 +114,12 @@ public final class CommitWatch {
             return true;
         }
         return inAutoCommit(pooled, () -> {
-            CounterRows rows = expected.isEmpty() ? null : table.read(pooled, server);
+            CounterRows rows = expected.isEmpty()
+                    ? null
+                    : table.read(
+                            pooled,
+                            server,
+                            expected.size() == 1 ? Long.valueOf(expected.get(0).writer()) : null);
             return (rows == null
                             || expected.stream()
                                     .allMatch(step -> rows.lossOf(step, true).isEmpty()))
@@ -227,7 +232,7 @@ public final class CommitWatch {
         public @Nullable CounterRows readCounters() throws SQLException {
             return mayLag
                     ? null
-                    : inAutoCommit(pooled, () -> Optional.ofNullable(table.read(pooled, found)))
+                    : inAutoCommit(pooled, () -> Optional.ofNullable(table.read(pooled, found, null)))
                             .orElse(null);
         }
 

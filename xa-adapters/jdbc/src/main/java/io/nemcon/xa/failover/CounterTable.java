@@ -42,8 +42,9 @@ public class CounterTable {
 
     private static final int TIMEOUT_SECONDS = 5;
 
-    /** Beginnings of SQLSTATEs for broken connections, locks that others hold, and time that is over. */
-    private static final List<String> NO_ANSWER = List.of("08", "40", "55", "57", "70", "HY008", "HYT", "XCL52");
+    /** Beginnings of SQLSTATEs for broken connections, read-only servers, locks that others hold, and time that is over. */
+    private static final List<String> NO_ANSWER =
+            List.of("08", "25006", "40", "55", "57", "70", "HY008", "HYT", "XCL52");
 
     private final String name;
 
@@ -149,6 +150,11 @@ public class CounterTable {
         return "a restore or a failover that loses commits may go unnoticed";
     }
 
+    /** Limits the wait for a row that another writer holds. Some databases let even readers wait. */
+    protected void limitWait(Statement statement) throws SQLException {
+        statement.setQueryTimeout(TIMEOUT_SECONDS);
+    }
+
     /** Called first in the transaction of a step. */
     protected void beginStep(Connection connection) throws SQLException {}
 
@@ -163,19 +169,20 @@ public class CounterTable {
     // ---- reading
 
     /**
-     * Returns all rows, or null if this user may not read them. The query runs in a transaction, because a proxy may send
+     * Returns the rows, or null if this user may not read them. The query runs in a transaction, because a proxy may send
      * others to a replica.
      *
      * @param connection in auto-commit mode
+     * @param writer the only row that is wanted beside the id; null for all
      */
-    final @Nullable CounterRows read(Connection connection, String server) throws SQLException {
+    final @Nullable CounterRows read(Connection connection, String server, @Nullable Long writer) throws SQLException {
         if (!mayExist(connection)) {
             return rowsOf(Map.of(), server);
         }
         CounterRows rows;
         connection.setAutoCommit(false);
         try {
-            rows = select(connection, server, null);
+            rows = select(connection, server, writer);
         } catch (SQLException e) {
             if (isNoAnswer(connection, e)) {
                 throw e;
@@ -191,7 +198,7 @@ public class CounterTable {
     final CounterRows select(Connection connection, String server, @Nullable Long writer) throws SQLException {
         Map<Long, Long> steps = new HashMap<>();
         try (Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            limitWait(statement);
             try (ResultSet rows = statement.executeQuery("SELECT writer, steps FROM " + name
                     + (writer == null ? "" : " WHERE writer IN (" + ID_KEY + ", " + writer + ")"))) {
                 while (rows.next()) {
@@ -249,7 +256,7 @@ public class CounterTable {
     }
 
     final boolean hasId(Connection connection) throws SQLException {
-        CounterRows rows = isListed(connection) ? read(connection, "") : null;
+        CounterRows rows = isListed(connection) ? read(connection, "", ID_KEY) : null;
         return rows != null && rows.database() != 0;
     }
 
@@ -271,9 +278,9 @@ public class CounterTable {
         }
     }
 
-    private static int execute(Connection connection, String sql) throws SQLException {
+    private int execute(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            limitWait(statement);
             return statement.executeUpdate(sql);
         }
     }

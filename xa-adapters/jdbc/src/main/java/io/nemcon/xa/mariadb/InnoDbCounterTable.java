@@ -5,6 +5,7 @@ import io.nemcon.xa.failover.OwnTables;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +63,10 @@ final class InnoDbCounterTable extends CounterTable {
         return List.of("CREATE TABLE IF NOT EXISTS " + name()
                 + " (writer BIGINT NOT NULL PRIMARY KEY, steps BIGINT NOT NULL) ENGINE=InnoDB");
     }
+
+    /** Readers do not wait here, and Connector/J would start a thread for each connection that uses a timeout. */
+    @Override
+    protected void limitWait(Statement statement) {}
 
     /** A user with many privileges could write on a former primary, which would stop its replication. */
     @Override

@@ -19,7 +19,7 @@ final class InnoDbMarkers {
         return new CommitMarkers() {
             @Override
             public boolean contains(Connection connection, BranchId branch) throws SQLException {
-                return committed.contains(connection, branch);
+                return Queries.text(connection, rows.findMarker(branch)) != null;
             }
 
             @Override
