@@ -5,15 +5,18 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +32,18 @@ public final class RouteTargets {
         /** Returns false if the data source is configured to stay outside of transactions. */
         boolean takesPart(DataSource enlisted);
 
-        /** Frees the resource name of a target that the router has replaced by another. */
+        /** Frees the resource name of a target that the router has removed, or replaced by another. */
         void release(DataSource target);
     }
 
     /** How long a server counts as read-only before it is asked again, because it may have been promoted. */
     private static final long READ_ONLY_TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The interval at which a router that is in use is asked for its targets. */
+    private static final long LISTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A router that rebuilds its table lacks some targets for a moment. */
+    private static final int MISSED_LISTINGS_MAX = 2;
 
     /** @param place equal for two targets whose statements have the same effect; null if that is not known */
     record Target(
@@ -51,15 +60,26 @@ public final class RouteTargets {
     /** When each read-only target was last found to be so, by {@link System#nanoTime}. */
     private final Map<Target, Long> readOnlySince = Collections.synchronizedMap(new IdentityHashMap<>());
 
+    /** How often in a row each target was not listed, of those that the router has ever listed. Guarded by {@link #known}. */
+    private final Map<DataSource, Integer> missedListings = new IdentityHashMap<>();
+
+    private final AtomicLong nextListingNanos = new AtomicLong(System.nanoTime());
+
     RouteTargets(Router router, Enlister enlister, TransactionManager transactions) {
         this.router = router;
         this.enlister = enlister;
         this.transactions = transactions;
         router.targets().forEach((key, target) -> known.computeIfAbsent(target, first -> examine(first, key)));
+        known.keySet().forEach(target -> missedListings.put(target, 0));
     }
 
     /** Enlists the target if the router has only got it since the start. */
     Target of(DataSource target) {
+        long due = nextListingNanos.get();
+        long now = System.nanoTime();
+        if (now - due >= 0 && nextListingNanos.compareAndSet(due, now + LISTING_INTERVAL_NANOS)) {
+            releaseRemoved(target);
+        }
         Target found = known.get(target);
         if (found != null) {
             return found;
@@ -68,6 +88,29 @@ public final class RouteTargets {
         releaseReplaced(key, target);
         Target examined = examine(target, key);
         return Objects.requireNonNullElse(known.putIfAbsent(target, examined), examined);
+    }
+
+    /** Closes the databases of targets that were removed, so that they can be retired while the application runs. */
+    private void releaseRemoved(DataSource inUse) {
+        Collection<DataSource> present;
+        try {
+            present = router.targets().values();
+        } catch (ConcurrentModificationException beingChanged) {
+            return;
+        }
+        List<DataSource> removed = new ArrayList<>();
+        synchronized (known) {
+            missedListings.keySet().retainAll(known.keySet());
+            missedListings.replaceAll((target, missed) -> target == inUse ? 0 : missed + 1);
+            present.stream().filter(known::containsKey).forEach(target -> missedListings.put(target, 0));
+            missedListings.forEach((target, missed) -> {
+                if (missed >= MISSED_LISTINGS_MAX) {
+                    readOnlySince.remove(known.remove(target));
+                    removed.add(target);
+                }
+            });
+        }
+        removed.forEach(enlister::release);
     }
 
     /** A router may get a new pool under an old key, for example when its configuration is refreshed. */

@@ -2,11 +2,13 @@ package io.nemcon.boot.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.baomidou.dynamic.datasource.DynamicRoutingDataSource;
 import com.baomidou.dynamic.datasource.toolkit.DynamicDataSourceContextHolder;
 import com.baomidou.dynamic.datasource.tx.LocalTxUtil;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
@@ -164,6 +166,26 @@ class RoutersIT {
         }
 
         assertThat(first.items()).containsExactly(2);
+        assertThat(second.items()).containsExactly(1);
+    }
+
+    @Test
+    void theDatabaseOfARemovedTargetIsClosedAndItsKeyCanBeUsedAgain() {
+        try (Shop shop = start(Pools.dynamic(targets()))) {
+            DynamicRoutingDataSource router = (DynamicRoutingDataSource) shop.source("dataSource");
+            ParticipantAgent agent = ParticipantAgent.of(shop.bean(Nemcon.class));
+            assertThat(agent.vitals()).hasSize(2);
+
+            router.removeDataSource("second");
+            await().until(() -> {
+                shop.inTransaction(() -> new JdbcTemplate(router).execute("select 1"));
+                return agent.vitals().size() == 1;
+            });
+
+            router.addDataSource("second", Pools.hikari(second));
+            switchAndReturn(shop);
+        }
+
         assertThat(second.items()).containsExactly(1);
     }
 
