@@ -107,23 +107,24 @@ public class DecisionTable {
 
     /** Whether the transaction has a committed row. The connection may be in a transaction. */
     public final boolean hasRow(Connection connection, Gtrid gtrid) throws SQLException {
-        return isCommitted(outcomeOf(connection, gtrid));
-    }
-
-    /** Whether the table exists, and has the row of this transaction's session. */
-    public final boolean hasSessionOf(Connection connection, Gtrid gtrid) throws SQLException {
-        return exists(connection)
-                && outcomeOf(connection, DecisionRows.keyInSameSession(gtrid, SESSION_ROW_SEQUENCE)) != null;
-    }
-
-    private @Nullable String outcomeOf(Connection connection, Gtrid key) throws SQLException {
         try (PreparedStatement select =
                 connection.prepareStatement("SELECT outcome FROM " + name + " WHERE gtrid = ?")) {
-            select.setString(1, key.toString());
+            select.setString(1, gtrid.toString());
             try (ResultSet row = select.executeQuery()) {
-                return row.next() ? row.getString(1) : null;
+                return row.next() && isCommitted(row.getString(1));
             }
         }
+    }
+
+    public final boolean isPresent(Connection connection) throws SQLException {
+        return exists(connection);
+    }
+
+    /** Whether any session has its row, which shows that the table was not emptied. */
+    public final boolean hasSessions(Connection connection) throws SQLException {
+        return queryString(
+                        connection, "SELECT gtrid FROM " + name + " WHERE outcome = '" + DecisionRows.SESSION_ROW + "'")
+                != null;
     }
 
     /** Whether the commit of this transaction has come back from a crash as a prepared one. */

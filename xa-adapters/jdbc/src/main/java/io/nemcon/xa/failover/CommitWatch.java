@@ -30,10 +30,6 @@ public final class CommitWatch {
      */
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private interface Task<T> {
-        T run() throws SQLException;
-    }
-
     final CounterTable table;
     final RecentCommits commits = new RecentCommits();
 
@@ -113,30 +109,35 @@ public final class CommitWatch {
         if (expected.isEmpty() && commits.snapshot().withRows().isEmpty()) {
             return true;
         }
-        return inAutoCommit(pooled, () -> {
-            CounterRows rows = expected.isEmpty()
-                    ? null
-                    : table.read(
-                            pooled,
-                            server,
-                            expected.size() == 1 ? Long.valueOf(expected.get(0).writer()) : null);
-            return (rows == null
-                            || expected.stream()
-                                    .allMatch(step -> rows.lossOf(step, true).isEmpty()))
-                    && lossOfOwnCommit(pooled, server).isEmpty();
-        });
+        Long onlyWriter = expected.size() == 1 ? Long.valueOf(expected.get(0).writer()) : null;
+        CounterRows rows = expected.isEmpty() ? null : read(pooled, server, onlyWriter);
+        return (rows == null
+                        || expected.stream()
+                                .allMatch(step -> rows.lossOf(step, true).isEmpty()))
+                && lossOfOwnCommit(pooled, server).isEmpty();
     }
 
-    private Optional<String> lossOfOwnCommit(Connection connection, String on) throws SQLException {
-        return markers == null ? Optional.empty() : commits.loss(connection, markers, now(on));
+    private @Nullable CounterRows read(Connection pooled, String on, @Nullable Long writer) throws SQLException {
+        CounterRows rows = table.read(pooled, on, writer);
+        endTransaction(pooled);
+        return rows;
     }
 
-    private static <T> T inAutoCommit(Connection pooled, Task<T> task) throws SQLException {
-        boolean before = pooled.getAutoCommit();
+    private Optional<String> lossOfOwnCommit(Connection pooled, String on) throws SQLException {
+        if (markers == null || commits.snapshot().withRows().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean autoCommit = pooled.getAutoCommit();
         pooled.setAutoCommit(true);
-        T result = task.run();
-        pooled.setAutoCommit(before);
-        return result;
+        Optional<String> loss = commits.loss(pooled, markers, now(on));
+        pooled.setAutoCommit(autoCommit);
+        return loss;
+    }
+
+    private static void endTransaction(Connection pooled) throws SQLException {
+        if (!pooled.getAutoCommit()) {
+            pooled.rollback();
+        }
     }
 
     /**
@@ -146,11 +147,13 @@ public final class CommitWatch {
      */
     public Check newCheck(Position<SQLException> own, Connection pooled) throws SQLException {
         String found = PrimaryServer.of(pooled);
-        boolean mayLag = found.isEmpty() && inAutoCommit(pooled, () -> table.mayLag(pooled));
+        boolean mayLag = found.isEmpty() && table.mayLag(pooled);
+        endTransaction(pooled);
         boolean showsLoss = own.showsLostCommits()
                 || !found.isEmpty()
                 || commits.hasUncounted()
-                || (!mayLag && inAutoCommit(pooled, () -> table.hasId(pooled)));
+                || (!mayLag && table.hasId(pooled));
+        endTransaction(pooled);
         return new Check(own, pooled, found, mayLag, showsLoss);
     }
 
@@ -207,7 +210,7 @@ public final class CommitWatch {
         public String lostCommits() throws SQLException {
             String evidence = super.lostCommits();
             return evidence.isEmpty() && !mayLag
-                    ? inAutoCommit(pooled, () -> lossOfOwnCommit(pooled, found)).orElse("")
+                    ? lossOfOwnCommit(pooled, found).orElse("")
                     : evidence;
         }
 
@@ -230,10 +233,7 @@ public final class CommitWatch {
 
         @Override
         public @Nullable CounterRows readCounters() throws SQLException {
-            return mayLag
-                    ? null
-                    : inAutoCommit(pooled, () -> Optional.ofNullable(table.read(pooled, found, null)))
-                            .orElse(null);
+            return mayLag ? null : read(pooled, found, null);
         }
 
         @Override

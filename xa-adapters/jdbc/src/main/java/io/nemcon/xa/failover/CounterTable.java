@@ -86,7 +86,7 @@ public class CounterTable {
         return false;
     }
 
-    /** Returns false if the catalog shows that there is no table. The connection is in auto-commit mode. */
+    /** Returns false if the catalog shows that there is no table. */
     protected boolean mayExist(Connection connection) throws SQLException {
         return true;
     }
@@ -172,7 +172,7 @@ public class CounterTable {
      * Returns the rows, or null if this user may not read them. The query runs in a transaction, because a proxy may send
      * others to a replica.
      *
-     * @param connection in auto-commit mode
+     * @param connection without work of its own
      * @param writer the only row that is wanted beside the id; null for all
      */
     final @Nullable CounterRows read(Connection connection, String server, @Nullable Long writer) throws SQLException {
@@ -180,6 +180,7 @@ public class CounterTable {
             return rowsOf(Map.of(), server);
         }
         CounterRows rows;
+        boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
             rows = select(connection, server, writer);
@@ -190,7 +191,7 @@ public class CounterTable {
             rows = saysMissing(e) ? rowsOf(Map.of(), server) : null;
         }
         connection.rollback();
-        connection.setAutoCommit(true);
+        connection.setAutoCommit(autoCommit);
         return rows;
     }
 

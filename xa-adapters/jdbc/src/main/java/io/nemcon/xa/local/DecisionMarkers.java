@@ -23,11 +23,13 @@ record DecisionMarkers(DecisionTable table) implements CommitMarkers {
 
     @Override
     public @Nullable Absence absenceOf(Connection connection, BranchId branch, Witness witness) throws SQLException {
-        if (!table.hasSessionOf(connection, branch.gtrid())) {
+        if (!table.isPresent(connection)) {
             return Absence.TABLE_GONE;
         } else if (contains(connection, branch)) {
             return null;
+        } else if (table.isRowPrepared(connection, branch.gtrid())) {
+            return Absence.PREPARED;
         }
-        return table.isRowPrepared(connection, branch.gtrid()) ? Absence.PREPARED : Absence.LOST_OR_PURGED;
+        return table.hasSessions(connection) ? Absence.LOST_OR_PURGED : Absence.TABLE_GONE;
     }
 }

@@ -4,6 +4,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.h2.MisbehavingH2;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.testkit.DriverFault;
 import io.nemcon.xa.testkit.TestH2Server;
 import java.sql.Connection;
@@ -60,7 +61,7 @@ class H2TestDatabase implements ConformanceDatabase {
                 rollbackPrepared(name); // H2 cannot roll back a branch cleanly once its connection is closed.
             }
             for (Connection connection : foreignBranchConnections) {
-                connection.close();
+                Connecting.close(connection); // It is broken if the server was restored.
             }
             foreignBranchConnections.clear();
             assert keepAlive.isValid(0);
