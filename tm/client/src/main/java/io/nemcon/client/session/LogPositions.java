@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the group, about once a second, where the write-ahead log of each database stood at this process's newest
+ * Tells the group, once a second and before each report of finished branches, where the write-ahead log of each database stood at this process's newest
  * commit. So every process notices a standby that lacks the commit, also if this one is idle or gone. Thread-safe.
  */
 public final class LogPositions {

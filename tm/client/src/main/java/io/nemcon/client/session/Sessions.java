@@ -80,15 +80,15 @@ public final class Sessions implements AutoCloseable {
         this.group = group;
         this.config = config;
         this.timer = host.timer("nemcon-session-" + config.name());
+        this.positions = new LogPositions(this);
         this.reports = new CompletionReportBatcher<>(
                 this,
                 CompletionReportBatcher.Pace.SOON,
                 config.finishedMax(),
-                SessionCommand.Finished::new,
+                this::finishedAfterPositions,
                 done -> {},
                 (finished, known) -> {});
         this.deciders = new Deciders(this, config.finishedMax());
-        this.positions = new LogPositions(this);
         this.lookingAtClaims = whileNeeded(LOOK_EVERY_MS, claims::any, claims::look);
         this.succession = new Succession(this, config);
     }
@@ -493,5 +493,14 @@ public final class Sessions implements AutoCloseable {
         if (channelClosed && waiting.remove(decide)) {
             decide.fail(null);
         }
+    }
+
+    /**
+     * Once a branch is finished, no agent looks for its commit any more. So its position in the write-ahead log goes
+     * first, or a standby could lose it unnoticed if this process is killed.
+     */
+    private SessionCommand finishedAfterPositions(List<FinishedBranch> branches) {
+        var unused = positions.send();
+        return new SessionCommand.Finished(branches);
     }
 }

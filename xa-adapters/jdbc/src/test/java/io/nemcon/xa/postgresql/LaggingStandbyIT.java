@@ -104,9 +104,16 @@ class LaggingStandbyIT {
                 execute(audit, "create table sale (id int primary key)");
                 disconnectStandby(servers);
                 commitSale(nemcon, 1, orders, audit);
-                Query reached = new DeciderQuery.LogPosition(orders.name());
-                await().atMost(TIMEOUT)
-                        .until(() -> !nemcon.agentPort().query(reached).get().equals(new Answer.LogPosition(0, 0)));
+                Query unfinished = new Query.Unfinished(orders.name());
+                await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> ((Answer.Unfinished)
+                                nemcon.agentPort().query(unfinished).get())
+                        .branches()
+                        .isEmpty());
+                assertThat(nemcon.agentPort()
+                                .query(new DeciderQuery.LogPosition(orders.name()))
+                                .get())
+                        .as("the position, once no agent would look for the branch any more")
+                        .isNotEqualTo(new Answer.LogPosition(0, 0));
             }
             TestPostgres.execute(standby, "select pg_promote()");
             TestPostgres.execute(
