@@ -173,7 +173,11 @@ final class Admission {
         boolean seen = known.connections.get(physical) != null
                 && verdict != FailoverMonitor.Verdict.ADMIT
                 && !(database instanceof ChangingServer server && server.hasServerChanged(pooled));
-        if (seen && (!commits.isCheckDue() || commits.isIntact(pooled))) {
+        if (seen && !commits.isCheckDue()) {
+            return true;
+        }
+        database.beforeOwnTransactions(pooled);
+        if (seen && commits.isIntact(pooled)) {
             return true;
         }
         known.connections.remove(physical);

@@ -95,11 +95,13 @@ public final class CommitWatch {
         connections.incrementAndGet();
     }
 
-    /** Returns true to one caller in each interval. */
+    /** Returns true to one caller in each interval, if there is something to look for. */
     public boolean isCheckDue() {
         long due = checkDueNanos.get();
         long now = System.nanoTime();
-        return now - due >= 0 && checkDueNanos.compareAndSet(due, now + CHECK_INTERVAL_NANOS);
+        return now - due >= 0
+                && checkDueNanos.compareAndSet(due, now + CHECK_INTERVAL_NANOS)
+                && (ownStep != null || !otherSteps.isEmpty() || commits.hasUncounted());
     }
 
     /** Whether nothing is missing on the admitted server. Sends nothing unless there is something to look for. */

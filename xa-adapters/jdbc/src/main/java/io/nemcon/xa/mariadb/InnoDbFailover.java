@@ -23,6 +23,7 @@ final class InnoDbFailover implements FailoverDialect {
                 : null;
     }
 
+    /** Reads no transactional table, so that it begins no transaction. */
     @Override
     public Server server(Connection pooled) throws SQLException {
         Server server;
@@ -37,9 +38,6 @@ final class InnoDbFailover implements FailoverDialect {
                 throw e;
             }
             server = new Server("", isReadOnly(pooled)); // A variable is missing, or may not be read.
-        }
-        if (!pooled.getAutoCommit()) {
-            pooled.rollback(); // The start time comes from a table.
         }
         return server;
     }

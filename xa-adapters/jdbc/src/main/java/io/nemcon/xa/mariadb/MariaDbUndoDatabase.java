@@ -139,6 +139,12 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
         MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
     }
 
+    /** A vote leaves a savepoint for the next branch, which a commit or rollback would remove. */
+    @Override
+    public void beforeOwnTransactions(Connection connection) throws SQLException {
+        MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
+    }
+
     @Override
     public @Nullable String lifeOf(Connection connection) throws SQLException {
         return ServerKind.isMySql(connection)

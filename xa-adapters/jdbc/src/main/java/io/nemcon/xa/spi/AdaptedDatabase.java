@@ -55,6 +55,12 @@ public interface AdaptedDatabase {
     void useAlone(Connection connection) throws SQLException;
 
     /**
+     * Called before Nemcon runs transactions of its own on an unused connection that goes on to a branch. Gives up what the
+     * last branch has prepared there for the next one.
+     */
+    default void beforeOwnTransactions(Connection connection) throws SQLException {}
+
+    /**
      * Identifies the run of the server, from one start to the next, that this connection belongs to. Null if the
      * database has neither transaction numbers, which would show whether it was restored to an earlier state, nor an
      * identity. The connection is unused, and is left as it was.

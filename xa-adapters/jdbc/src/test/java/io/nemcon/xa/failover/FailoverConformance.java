@@ -35,6 +35,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -193,6 +194,26 @@ abstract class FailoverConformance {
                 shop.transfer(mode, 2);
                 assertThat(transferIdsOnPrimary(mode)).as("%s", mode).isEqualTo("1,2");
             }
+        }
+    }
+
+    /** Transactions in one database make no steps, so the periodic check for lost commits runs between them. */
+    @Test
+    void theCheckForLostCommitsLeavesAConnectionFitForItsNextBranch() throws Exception {
+        createDatabases(MODES);
+        try (ReplicatedShop shop = openShop(MODES, proxyAddress())) {
+            for (Mode mode : MODES) {
+                shop.transfer(mode, 1);
+            }
+            await().atMost(TIMEOUT).until(shop::areAllCounted);
+            AtomicInteger id = new AtomicInteger(100);
+
+            await().atMost(TIMEOUT).during(Duration.ofSeconds(3)).until(() -> {
+                for (Mode mode : MODES) {
+                    shop.insertAlone(mode, id.incrementAndGet());
+                }
+                return !shop.hasIncident(IncidentKind.RESOURCE_SET_BACK);
+            });
         }
     }
 

@@ -76,6 +76,13 @@ final class ReplicatedShop implements AutoCloseable {
         nemcon.userTransaction().commit();
     }
 
+    /** Inserts a row in a transaction that uses no other database. */
+    void insertAlone(Mode mode, int id) throws Exception {
+        nemcon.userTransaction().begin();
+        execute(source(mode), "insert into transfer values (" + id + ")");
+        nemcon.userTransaction().commit();
+    }
+
     int countPreparedBranchesInH2() throws SQLException {
         return PlainSql.number(h2Source, "select count(*) from information_schema.in_doubt");
     }
