@@ -333,6 +333,7 @@ final class RestoreDetector {
                         + " correct the data, and then move away the folder of its ledger, "
                         + ledgerFolder;
         return "resource " + resource + " is suspended by incident " + incident
-                + ": its database was restored to an earlier state, for example from a backup; " + remedy;
+                + ": its database was restored to an earlier state, for example from a backup or by a failover; "
+                + remedy;
     }
 }

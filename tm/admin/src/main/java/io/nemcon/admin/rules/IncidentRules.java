@@ -53,7 +53,7 @@ public final class IncidentRules {
                         ? "Left prepared by another group or ledger"
                         : "Prepared by another transaction manager";
             case RESOURCE_NOT_SCANNED -> "No agent has scanned the database";
-            case RESOURCE_SET_BACK -> "A database restored to an earlier state";
+            case RESOURCE_SET_BACK -> "A database that has lost commits";
         };
     }
 

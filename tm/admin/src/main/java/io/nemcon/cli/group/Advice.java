@@ -44,7 +44,7 @@ public final class Advice {
                 "no recovery agent has scanned the resource for a long time, so the group has to keep old transaction"
                         + " outcomes";
             case RESOURCE_SET_BACK ->
-                "the database was restored to an earlier state, for example from a backup: later commits are"
+                "the database was restored to an earlier state, for example from a backup or by a failover: later commits are"
                         + " missing";
         };
     }

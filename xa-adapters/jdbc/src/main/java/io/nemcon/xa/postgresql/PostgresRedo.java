@@ -187,6 +187,18 @@ final class PostgresRedo implements RedoDialect {
     }
 
     @Override
+    public SQLException explainSetUpFailure(SQLException error) {
+        return "42501".equals(error.getSQLState())
+                ? new SQLException(
+                        "this user may not switch off triggers and the actions of foreign keys, whose effects are among"
+                                + " the recorded changes. Connect as a superuser, or have one run GRANT SET ON PARAMETER"
+                                + " session_replication_role TO this user (PostgreSQL 15 or newer)",
+                        error.getSQLState(),
+                        error)
+                : error;
+    }
+
+    @Override
     public TargetTable readTargetTable(Connection connection, ChangedTable table)
             throws SQLException, IncompatibleTableException {
         String name = quoted(table.schema()) + "." + quoted(table.name());

@@ -109,6 +109,11 @@ public interface RedoDialect {
      */
     List<String> replayTransactionSetUpSql();
 
+    /** Adds the remedy to an error of {@link #replayTransactionSetUpSql}, if one is known. */
+    default SQLException explainSetUpFailure(SQLException error) {
+        return error;
+    }
+
     /** Returns the statements to run once before a replay, for settings that are not transactional. */
     default List<String> beforeReplaySql() {
         return List.of();

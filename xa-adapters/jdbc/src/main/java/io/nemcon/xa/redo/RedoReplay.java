@@ -114,12 +114,20 @@ final class RedoReplay {
             commitAndReportResults();
         }
         if (!transactionOpen) {
-            for (String statement : dialect.replayTransactionSetUpSql()) {
-                execute(statement);
-            }
+            setUpTransaction();
             transactionOpen = true;
         }
         branchSavepoint = connection.setSavepoint();
+    }
+
+    private void setUpTransaction() throws SQLException {
+        try {
+            for (String statement : dialect.replayTransactionSetUpSql()) {
+                execute(statement);
+            }
+        } catch (SQLException e) {
+            throw dialect.explainSetUpFailure(e);
+        }
     }
 
     private void replayRow(ChangedRow row) throws SQLException {

@@ -6,6 +6,7 @@ import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -40,13 +41,15 @@ public final class DatabaseLockWaits implements LockWaitSource, AutoCloseable {
         try {
             return connection.run(open -> dialect.read(open, connections));
         } catch (SQLException e) {
-            throw new SQLException(
-                    "resource " + settings.name() + ": " + describe(e) + "; "
-                            + (e instanceof InvisibleWaitsException invisible
-                                    ? invisible.remedy()
-                                    : "if a privilege is missing, run " + grant()),
-                    e.getSQLState());
+            throw new SQLException("resource " + settings.name() + ": " + describe(e) + remedyFor(e), e.getSQLState());
         }
+    }
+
+    private String remedyFor(SQLException error) {
+        if (error instanceof InvisibleWaitsException invisible) {
+            return "; " + invisible.remedy();
+        }
+        return ConnectionErrors.isConnectionError(error) ? "" : "; if a privilege is missing, run " + grant();
     }
 
     /** Returns a note for the doctor if the lock waits can't be read, or not all that occur in this mode. */
