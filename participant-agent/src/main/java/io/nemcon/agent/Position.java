@@ -105,6 +105,11 @@ public interface Position<X extends Exception> {
     @FunctionalInterface
     interface Commits {
         void committedAt(long timeline, long position);
+
+        /** The same on a server that an asynchronous standby may replace, where the report has to be sent sooner. */
+        default void committedAheadOfStandbyAt(long timeline, long position) {
+            committedAt(timeline, position);
+        }
     }
 
     /**

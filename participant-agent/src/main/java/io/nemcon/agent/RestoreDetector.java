@@ -166,13 +166,25 @@ final class RestoreDetector {
                 coordinator.queryIfKnown(new DeciderQuery.LogPosition(resource), Answer.LogPosition.class);
         String evidence = position.lostCommits();
         if (reached != null) {
-            position.reportCommitsTo(
-                    (timeline, at) -> port.reportLater(new DeciderCommand.Reached(resource, timeline, at)));
+            position.reportCommitsTo(new CommitReports(port, resource));
             if (evidence.isEmpty() && reached.timeline() != 0) {
                 evidence = position.lostCommit(reached.timeline(), reached.position());
             }
         }
         return evidence.isEmpty() ? counters.findLoss() : evidence;
+    }
+
+    private record CommitReports(AgentPort port, ResourceName resource) implements Position.Commits {
+
+        @Override
+        public void committedAt(long timeline, long position) {
+            port.reportLater(new DeciderCommand.Reached(resource, timeline, position));
+        }
+
+        @Override
+        public void committedAheadOfStandbyAt(long timeline, long position) {
+            port.reportBeforeFinishing(new DeciderCommand.Reached(resource, timeline, position));
+        }
     }
 
     /**

@@ -95,6 +95,14 @@ public interface AgentPort {
     /** Sends this position within a second, unless a newer one of its resource comes first. Never blocks. */
     default void reportLater(DeciderCommand.Reached position) {}
 
+    /**
+     * Like {@link #reportLater}, but sends the position before the next report of finished branches at the latest. Once a
+     * branch is finished, no agent looks for its commit any more.
+     */
+    default void reportBeforeFinishing(DeciderCommand.Reached position) {
+        reportLater(position);
+    }
+
     /** Tells the client where a resource's database is, in words that are the same for every process that uses it. */
     default void databaseFound(ResourceName resource, String place) {}
 

@@ -133,6 +133,11 @@ final class ClientAgentPort implements AgentPort {
     }
 
     @Override
+    public void reportBeforeFinishing(DeciderCommand.Reached position) {
+        sessions.positions().addBeforeFinishing(position);
+    }
+
+    @Override
     public void databaseFound(ResourceName resource, String place) {
         sessions.databaseFound(resource, place);
     }

@@ -7,10 +7,11 @@ import io.nemcon.node.host.NeededTimer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the group, once a second and before each report of finished branches, where the write-ahead log of each database stood at this process's newest
+ * Tells the group, about once a second, where the write-ahead log of each database stood at this process's newest
  * commit. So every process notices a standby that lacks the commit, also if this one is idle or gone. Thread-safe.
  */
 public final class LogPositions {
@@ -20,6 +21,7 @@ public final class LogPositions {
     private final Sessions sessions;
     private final Map<ResourceName, Reached> unreported = new ConcurrentHashMap<>();
     private final NeededTimer timer;
+    private final AtomicBoolean dueBeforeFinishing = new AtomicBoolean();
 
     /** The last messages. No others are sent while the group has not answered them. */
     private volatile CompletableFuture<Void> underWay = CompletableFuture.completedFuture(null);
@@ -33,6 +35,19 @@ public final class LogPositions {
     public void add(Reached position) {
         unreported.put(position.resource(), position);
         timer.wake();
+    }
+
+    /** Like {@link #add}, and has the position sent by the next {@link #beforeFinishing} at the latest. */
+    public void addBeforeFinishing(Reached position) {
+        add(position);
+        dueBeforeFinishing.set(true);
+    }
+
+    /** Called before branches are reported as finished. */
+    void beforeFinishing() {
+        if (dueBeforeFinishing.getAndSet(false)) {
+            var unused = send();
+        }
     }
 
     private void sendUnlessUnderWay() {

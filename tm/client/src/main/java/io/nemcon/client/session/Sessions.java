@@ -500,7 +500,7 @@ public final class Sessions implements AutoCloseable {
      * first, or a standby could lose it unnoticed if this process is killed.
      */
     private SessionCommand finishedAfterPositions(List<FinishedBranch> branches) {
-        var unused = positions.send();
+        positions.beforeFinishing();
         return new SessionCommand.Finished(branches);
     }
 }

@@ -223,7 +223,7 @@ public final class Decisions implements AutoCloseable {
     }
 
     /** Returns whether an asynchronous standby may take over for the database, as far as is known. */
-    boolean mayLoseCommitsOnFailover() {
+    public boolean mayLoseCommitsOnFailover() {
         return mayLoseCommitsOnFailover;
     }
 

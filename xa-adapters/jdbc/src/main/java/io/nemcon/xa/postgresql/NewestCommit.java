@@ -31,8 +31,10 @@ final class NewestCommit {
     final class OfBranch {
 
         private final long timeline;
+        private final boolean hasAsynchronousStandby;
 
-        private OfBranch(long timeline) {
+        private OfBranch(long timeline, boolean hasAsynchronousStandby) {
+            this.hasAsynchronousStandby = hasAsynchronousStandby;
             this.timeline = timeline;
         }
 
@@ -49,7 +51,12 @@ final class NewestCommit {
         void committed(@Nullable String position) {
             if (position != null) {
                 Place place = new Place(timeline, parse(position));
-                if (place.equals(newest.accumulateAndGet(place, NewestCommit::later))) {
+                if (!place.equals(newest.accumulateAndGet(place, NewestCommit::later))) {
+                    return;
+                }
+                if (hasAsynchronousStandby) {
+                    group.committedAheadOfStandbyAt(place.timeline, place.position);
+                } else {
                     group.committedAt(place.timeline, place.position);
                 }
             }
@@ -74,8 +81,8 @@ final class NewestCommit {
     }
 
     /** @param timeline of the branch's server; {@link PostgresTimelines#UNKNOWN} to read no position */
-    OfBranch ofBranch(long timeline) {
-        return new OfBranch(timeline);
+    OfBranch ofBranch(long timeline, boolean hasAsynchronousStandby) {
+        return new OfBranch(timeline, hasAsynchronousStandby);
     }
 
     private static @Nullable Place later(@Nullable Place known, @Nullable Place next) {

@@ -271,7 +271,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
 
     private NewestCommit.OfBranch newestCommitOn(long timeline) {
         return newestCommit.ofBranch(
-                timelines.arePositionsAllowed() && !unknownIdentity.isFound() ? timeline : PostgresTimelines.UNKNOWN);
+                timelines.arePositionsAllowed() && !unknownIdentity.isFound() ? timeline : PostgresTimelines.UNKNOWN,
+                decisions.mayLoseCommitsOnFailover());
     }
 
     @Override
@@ -291,11 +292,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         if (isBehindPooler() && TimeoutPolicy.of(settings) != TimeoutPolicy.NONE) {
             pooledTimeouts = PooledTimeouts.read(connection);
         }
-        if (settings.maySkipPrepare()) {
-            connection.setAutoCommit(true);
-            decisions.detectStandbys(connection);
-            connection.setAutoCommit(false); // as the pool's connections are
-        }
+        connection.setAutoCommit(true);
+        decisions.detectStandbys(connection);
+        connection.setAutoCommit(false); // as the pool's connections are
         return incarnation;
     }
 
