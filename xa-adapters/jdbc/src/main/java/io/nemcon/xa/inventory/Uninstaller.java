@@ -4,6 +4,7 @@ import io.nemcon.xa.undo.Undo;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -46,6 +47,7 @@ public record Uninstaller(Inventory inventory, Set<String> ignoredUsers) {
         }
         List<DatabaseObject> rest = new ArrayList<>(inventory.objects());
         rest.removeAll(inventory.objectsOf(Feature.UNDO_LOG));
+        rest.sort(Comparator.comparing(object -> object.kind().equals("schema"))); // Features may share a schema.
         connection.setAutoCommit(false);
         try {
             lockAndCheckAgain(rest);
