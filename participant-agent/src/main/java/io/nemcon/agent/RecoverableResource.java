@@ -228,6 +228,11 @@ public interface RecoverableResource extends AutoCloseable {
         return false;
     }
 
+    /** Returns evidence that the database lacks a commit that the group knows of: see {@link Position#lostCommit}. */
+    default String lostCommit(long timeline, long position) throws ResourceUnreachableException {
+        return "";
+    }
+
     /** Whether this database is an older copy of another one: see {@link Position#isRestoredFrom}. */
     default boolean isRestoredFrom(String previousIdentity) throws ResourceUnreachableException {
         return false;

@@ -4,6 +4,11 @@ package io.nemcon.agent;
 record ResourcePosition(RecoverableResource resource) implements Position<ResourceUnreachableException> {
 
     @Override
+    public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
+        return resource.lostCommit(timeline, position);
+    }
+
+    @Override
     public long run() throws ResourceUnreachableException {
         return resource.run();
     }

@@ -161,6 +161,11 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     }
 
     @Override
+    public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
+        return ask(inspection -> NewestCommit.lostBy(inspection::text, timeline, position));
+    }
+
+    @Override
     public long run() throws ResourceUnreachableException {
         return ask(inspection -> PostgresIdentity.runOf(inspection::text));
     }

@@ -296,6 +296,11 @@ final class PostgresUndoLog implements UndoLog {
             public boolean succeeds(String before) throws SQLException {
                 return PostgresIdentity.succeeds(server, before);
             }
+
+            @Override
+            public String lostCommit(long timeline, long position) throws SQLException {
+                return NewestCommit.lostBy(server, timeline, position);
+            }
         };
         hasOtherOid = false;
         return new UndoPosition(plain, server);

@@ -187,6 +187,11 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     }
 
     @Override
+    public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
+        return configured.lostCommit(timeline, position);
+    }
+
+    @Override
     public long run() throws ResourceUnreachableException {
         return configured.run();
     }

@@ -226,6 +226,13 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     }
 
     @Override
+    public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
+        return undoLog.canDetectRestore()
+                ? withConnection(open -> undoLog.positionReader(open).lostCommit(timeline, position))
+                : "";
+    }
+
+    @Override
     public long run() throws ResourceUnreachableException {
         return undoLog.canDetectRestore()
                 ? withConnection(open -> undoLog.positionReader(open).run())

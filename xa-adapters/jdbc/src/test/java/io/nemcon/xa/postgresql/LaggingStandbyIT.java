@@ -1,5 +1,9 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.agent.ParticipantAgent;
+import java.util.Map;
+import io.nemcon.xa.spi.AdapterSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -86,11 +90,12 @@ class LaggingStandbyIT {
     }
 
     /**
-     * The application instance that committed is idle or gone, so another instance can learn of that commit only from
-     * the coordinator.
+     * The application instance that committed is idle or gone, so another instance, or a standalone agent, can learn of
+     * that commit only from the coordinator.
      */
-    @Test
-    void newDataSourceDetectsThatFailoverLostCommitOfAnotherInstance() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherProcessDetectsThatFailoverLostACommit(boolean agentAlone) throws Exception {
         try (PostgresPair servers = PostgresPair.startPrimary(folder);
                 Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
             servers.executeOnPrimary("create table sale (id int primary key)");
@@ -122,6 +127,14 @@ class LaggingStandbyIT {
                             .toArray(String[]::new));
             servers.stopPrimary();
 
+            if (agentAlone) {
+                ResourceName name = new ResourceName("orders");
+                AdapterSettings settings =
+                        new AdapterSettings(name, standby, null, null, Map.of(), TIMEOUT, TIMEOUT, false);
+                ParticipantAgent.of(nemcon).register(new PostgresRecovery(settings));
+                await().atMost(TIMEOUT).until(() -> !lostCommitIncidents(nemcon).isEmpty());
+                ParticipantAgent.of(nemcon).unregister(name);
+            }
             try (NemconDataSource other = open(nemcon, "two-phase", servers)) {
                 assertThatThrownBy(() -> execute(other, "select 1"))
                         .hasMessageContaining("restored to an earlier state");
