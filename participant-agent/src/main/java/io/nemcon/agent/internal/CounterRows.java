@@ -11,7 +11,7 @@ import java.util.UUID;
  * What the counter table of a database contains.
  *
  * @param database the random id in the table; 0 if the table is missing or empty
- * @param server a checksum of the server's id; 0 if it is unknown
+ * @param server a checksum of the server's id, or in PostgreSQL of the database's; 0 if it is unknown
  * @param steps by writer
  */
 public record CounterRows(String tableName, long database, long server, Map<Long, Long> steps) {
@@ -45,7 +45,7 @@ public record CounterRows(String tableName, long database, long server, Map<Long
         }
         if (counter.database() != database) {
             return mustHaveTable && server != 0 && counter.server() != 0 && server != counter.server()
-                    ? Optional.of("the server was restarted or replaced, and the table " + tableName
+                    ? Optional.of("the server or the database was restarted or replaced, and the table " + tableName
                             + " is missing, empty or another one: this is a state from before the first transaction over"
                             + " several databases, a schema that was cleaned, or another database")
                     : Optional.empty();

@@ -76,9 +76,12 @@ public class CounterTable {
         return false;
     }
 
-    /** Whether a table that is gone says anything. It does not if the database has better evidence. */
-    protected boolean isExpectedOnOtherServer() {
-        return true;
+    /**
+     * Returns what changes when the database may have been replaced. As long as it stays the same, a table that is gone
+     * was dropped on purpose.
+     */
+    protected String incarnation(Connection connection, String server) throws SQLException {
+        return server;
     }
 
     /** See {@link CounterReader#needsStoredId}. */
@@ -177,9 +180,10 @@ public class CounterTable {
      */
     final @Nullable CounterRows read(Connection connection, String server, @Nullable Long writer) throws SQLException {
         if (!mayExist(connection)) {
-            return rowsOf(Map.of(), server);
+            return rowsOf(Map.of(), incarnation(connection, server));
         }
         CounterRows rows;
+        boolean missing = false;
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
@@ -188,11 +192,12 @@ public class CounterTable {
             if (isNoAnswer(connection, e)) {
                 throw e;
             }
-            rows = saysMissing(e) ? rowsOf(Map.of(), server) : null;
+            rows = null;
+            missing = saysMissing(e);
         }
         connection.rollback();
         connection.setAutoCommit(autoCommit);
-        return rows;
+        return missing ? rowsOf(Map.of(), incarnation(connection, server)) : rows;
     }
 
     /** @param writer null for all rows */
@@ -207,15 +212,11 @@ public class CounterTable {
                 }
             }
         }
-        return rowsOf(steps, server);
+        return rowsOf(steps, incarnation(connection, server));
     }
 
-    private CounterRows rowsOf(Map<Long, Long> steps, String server) {
-        return new CounterRows(
-                name,
-                steps.getOrDefault(ID_KEY, 0L),
-                isExpectedOnOtherServer() ? CounterRows.checksum(server) : 0,
-                steps);
+    private CounterRows rowsOf(Map<Long, Long> steps, String incarnation) {
+        return new CounterRows(name, steps.getOrDefault(ID_KEY, 0L), CounterRows.checksum(incarnation), steps);
     }
 
     /** Whether the error says nothing of the table or the user's privileges. */

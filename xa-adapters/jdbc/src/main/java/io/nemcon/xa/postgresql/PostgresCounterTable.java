@@ -37,10 +37,14 @@ final class PostgresCounterTable extends CounterTable {
                         query -> queryString(connection, query), "select pg_catalog.pg_is_in_recovery()"));
     }
 
-    /** The cluster's id shows another database, and the transaction ids show a state from before the table. */
+    /**
+     * The cluster's id shows another server, and the transaction ids show a physical backup from before the table. What
+     * they miss is a dump that is restored into a database which was created anew.
+     */
     @Override
-    protected boolean isExpectedOnOtherServer() {
-        return false;
+    protected String incarnation(Connection connection, String server) throws SQLException {
+        return String.valueOf(
+                queryString(connection, "select oid from pg_catalog.pg_database where datname = current_database()"));
     }
 
     /** Nothing else tells a cluster that {@code pg_upgrade} has made from any other of that version. */

@@ -21,6 +21,7 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,25 @@ class LostCommitsIT extends EndToEnd {
         orders.startAgain();
         eventually().ignoreExceptions().until(application.transfers::transferred);
         assertThat(application.incidents()).isEmpty();
+    }
+
+    @Test
+    void aDumpFromBeforeTheFirstTransactionIsNoticedInARecreatedPostgresDatabase() throws Exception {
+        start(DatabaseKind.POSTGRESQL, Mode.TWO_PHASE);
+        String name = PlainSql.text(orders.admin(), "select current_database()");
+        DataSource server = orders.postgres().dataSource("postgres", "template1");
+        PlainSql.execute(
+                server,
+                "alter database " + name + " allow_connections false",
+                "select pg_terminate_backend(pid, 30000) from pg_stat_activity where datname = '" + name + "'",
+                "create database dump template " + name,
+                "alter database " + name + " allow_connections true");
+        transferAndStop(Mode.TWO_PHASE);
+
+        PlainSql.execute(server, "drop database " + name + " with (force)", "alter database dump rename to " + name);
+
+        Application application = new Application(Mode.TWO_PHASE);
+        assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
     }
 
     /** The server stands for what {@code pg_upgrade} makes of a cluster of version 9 that the group knows. */
