@@ -90,7 +90,8 @@ public final class DatabaseRules {
                         ? waitingBranches()
                         : "If an application dies now, its rows there stay locked until an agent is back.",
                 row.oldestDecidedMs(),
-                "Start an application that uses the database, or a standalone agent");
+                "Start an application that uses the database, or a standalone agent. If they are running, their logs"
+                        + " say why they do not accept it");
     }
 
     private Problem silent() {
