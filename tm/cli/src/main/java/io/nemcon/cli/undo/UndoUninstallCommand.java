@@ -1,5 +1,8 @@
 package io.nemcon.cli.undo;
 
+import java.util.List;
+import io.nemcon.xa.inventory.Obstacle;
+import io.nemcon.xa.inventory.Inventory;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Removes the undo log: its tables, triggers, functions and columns.",
-            "Refused while a branch is undecided."
+            "Refused while a branch is undecided, or if objects of your own might be dropped with it."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -49,6 +52,9 @@ final class UndoUninstallCommand implements Callable<Integer> {
         Script script = undo.scriptOfUninstall();
         String text = ScriptText.of(script, settings.url());
         if (!dryRun) {
+            if (!script.steps().isEmpty() && script.refusals().isEmpty()) {
+                refuseUnknownObjects(settings);
+            }
             undo.uninstall();
         }
         if (options.isJson()) {
@@ -64,5 +70,19 @@ final class UndoUninstallCommand implements Callable<Integer> {
             options.say(script.steps().isEmpty() ? "there was nothing to remove" : "the undo log is removed");
         }
         return script.refusals().isEmpty() ? CommandAnswer.DONE : CommandAnswer.FAILED;
+    }
+
+    /** The script drops by prefix, or with a cascade, which could take the user's own objects along. */
+    private static void refuseUnknownObjects(AdapterSettings settings) throws SQLException {
+        try (Inventory inventory = Inventory.open(settings)) {
+            List<Obstacle> obstacles = inventory.unknownObjects();
+            if (!obstacles.isEmpty()) {
+                Obstacle obstacle = obstacles.get(0);
+                throw new SQLException(
+                        obstacle.cause() + ", and the removal might drop that too: " + obstacle.remedy()
+                                + ". Or review the script of --dry-run, and run it yourself",
+                        "55000");
+            }
+        }
     }
 }

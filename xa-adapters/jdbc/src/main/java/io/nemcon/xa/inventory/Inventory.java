@@ -269,7 +269,7 @@ public final class Inventory implements AutoCloseable {
     }
 
     /** Returns an obstacle if some objects look like Nemcon's or depend on them, but are not recognized. */
-    List<Obstacle> unknownObjects() {
+    public List<Obstacle> unknownObjects() {
         List<DatabaseObject> unknown = objectsOf(Feature.UNKNOWN);
         return unknown.isEmpty()
                 ? List.of()

@@ -221,6 +221,8 @@ class DatabaseCommandIT {
                 .contains("this release does not know", "nothing was changed");
         assertThat(run(1, database, "prepare-copy", "--without-group", "--confirm", database.address()))
                 .contains("nothing was changed");
+        assertThat(nemcon.expect(1, "undo", "uninstall", "--url", database.url()))
+                .contains("the removal might drop that too");
         assertThat(database.catalog()).isEqualTo(before);
     }
 
