@@ -99,11 +99,15 @@ final class BranchCalls {
     }
 
     /**
-     * Executes a step that is the same for local and joined transactions: prepare, commit, rollback or the report of
-     * finished branches.
+     * Executes a step that is the same for local and joined transactions: the read-only check, prepare, commit, rollback
+     * or the report of finished branches.
      */
     List<Step> executeStep(Step step) {
-        if (step instanceof Step.Prepare prepare) {
+        if (step instanceof Step.EndReadOnly check) {
+            statusListener.accept(Status.STATUS_PREPARING);
+            return collectVotes(
+                    Phase.CHECK, check.branches(), Enlistment::completeIfReadOnly, this::onReadOnlyCheckResult);
+        } else if (step instanceof Step.Prepare prepare) {
             statusListener.accept(Status.STATUS_PREPARING);
             return collectVotes(
                     Phase.PREPARE,
@@ -177,7 +181,7 @@ final class BranchCalls {
      * @param voteHandler passes one branch's vote to the protocol, and returns the next steps
      * @return the next steps after the last vote
      */
-    List<Step> collectVotes(
+    private List<Step> collectVotes(
             Phase phase,
             List<Integer> numbers,
             Function<Enlistment, PrepareAnswer> call,
@@ -204,6 +208,11 @@ final class BranchCalls {
         return next;
     }
 
+    private List<Step> onReadOnlyCheckResult(Enlistment branch, PrepareAnswer response) {
+        return protocol.onReadOnlyCheckResult(
+                branch.number(), response.vote(), describeFailedVote(branch, response, " is broken: "));
+    }
+
     private List<Step> onPrepareResult(Enlistment branch, PrepareAnswer answer) {
         reportsImmediately |= answer.vote() == Vote.YES && !answer.witness().isPresent();
         String failurePrefix = answer.vote() == null ? " gave no answer to prepare: " : " voted NO: ";
@@ -216,7 +225,7 @@ final class BranchCalls {
     }
 
     /** Describes a failed vote. For a successful one it builds no text, because every commit calls this method. */
-    static String describeFailedVote(Enlistment branch, PrepareAnswer answer, String failurePrefix) {
+    private static String describeFailedVote(Enlistment branch, PrepareAnswer answer, String failurePrefix) {
         return isYesOrReadOnly(answer) ? "" : branch.describe() + failurePrefix + answer.why();
     }
 

@@ -274,10 +274,6 @@ final class LocalCommitDriver {
             return onOnePhaseResult(only, only.commitOnePhase());
         } else if (step instanceof Step.DecideThere lastResourceStep) {
             return commitLastResource(branches.branch(lastResourceStep.number()), lastResourceStep.prepared());
-        } else if (step instanceof Step.EndReadOnly check) {
-            statusListener.accept(Status.STATUS_PREPARING);
-            return branches.collectVotes(
-                    Phase.CHECK, check.branches(), Enlistment::completeIfReadOnly, this::onReadOnlyCheckResult);
         } else if (step instanceof Step.Prepare && propagated) {
             requestVotesOfServices();
             return branches.executeStep(step);
@@ -312,11 +308,6 @@ final class LocalCommitDriver {
                 LOG.debug("tx {}: its services prepare only after this process", slot.gtrid(), failure);
             }
         });
-    }
-
-    private List<Step> onReadOnlyCheckResult(Enlistment branch, PrepareAnswer response) {
-        return protocol.onReadOnlyCheckResult(
-                branch.number(), response.vote(), BranchCalls.describeFailedVote(branch, response, " is broken: "));
     }
 
     private List<Step> onOnePhaseResult(Enlistment only, OnePhaseEnd result) {

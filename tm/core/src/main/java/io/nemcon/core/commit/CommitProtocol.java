@@ -238,10 +238,7 @@ public final class CommitProtocol implements Step.Answers {
         resultBuilder.onTimeout(description);
     }
 
-    /**
-     * Handles the result of a branch's read-only check. YES means that the branch wrote and is still open; NO or null
-     * means that it has failed, without being prepared.
-     */
+    @Override
     public List<Step> onReadOnlyCheckResult(int number, @Nullable Vote vote, String description) {
         requirePhase(Phase.CHECKING);
         BranchState branch = branches.markResponded(number);

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * ACTIVE    -prepare, no branch->         VOTED (READ_ONLY)
+ *           -prepare, some only read->    CHECKING    -none has failed->           as from ACTIVE, with those that wrote
+ *                                                     -one has failed->            GIVING_UP
  *           -prepare->                    PREPARING   -all YES or READ_ONLY->      VOTED
  *                                                     -a NO or no response->       GIVING_UP
  *           -rollBackAndVoteNo->          GIVING_UP   -all completed->             GIVEN_UP (NO)
@@ -42,6 +44,7 @@ public final class JoinProtocol implements Step.Answers {
     /** The progress of the joined process's commit or rollback. The class comment has the transitions. */
     public enum Phase {
         ACTIVE,
+        CHECKING,
         ANNOUNCING,
         PREPARING,
         GIVING_UP,
@@ -57,6 +60,7 @@ public final class JoinProtocol implements Step.Answers {
     private Phase phase = Phase.ACTIVE;
     private Decision decision = Decision.ABORT;
     private String noVoteReason = "";
+    private boolean checkFailed;
     private @Nullable JoinedVote vote;
 
     /** Creates the state machine for the session that has joined the transaction. */
@@ -102,6 +106,31 @@ public final class JoinProtocol implements Step.Answers {
                         + " part in the transaction");
             }
         }
+        List<Step> check = branches.issueStep(branch -> branch.participant.looksReadOnly(), Step.EndReadOnly::new);
+        if (check.isEmpty()) {
+            return announceIfNeededThenPrepare();
+        }
+        phase = Phase.CHECKING;
+        return check;
+    }
+
+    @Override
+    public List<Step> onReadOnlyCheckResult(int number, @Nullable Vote branchVote, String description) {
+        checkState(phase == Phase.CHECKING);
+        BranchState branch = branches.markResponded(number);
+        if (branchVote == Vote.READ_ONLY) {
+            branch.state = State.READ_ONLY;
+        } else if (branchVote != Vote.YES && !checkFailed) {
+            checkFailed = true;
+            noVoteReason = description;
+        }
+        if (isAwaitingResponse()) {
+            return List.of();
+        }
+        return checkFailed ? rollBackAndVoteNo(noVoteReason) : announceIfNeededThenPrepare();
+    }
+
+    private List<Step> announceIfNeededThenPrepare() {
         List<Step> announce = branches.announceUndoBranches(List.of());
         if (announce.isEmpty()) {
             return prepare();
@@ -112,7 +141,7 @@ public final class JoinProtocol implements Step.Answers {
 
     private List<Step> prepare() {
         phase = Phase.PREPARING;
-        List<Step> steps = branches.issueStep(branch -> true, Step.Prepare::new);
+        List<Step> steps = branches.issueStep(branch -> branch.state == State.OPEN, Step.Prepare::new);
         return steps.isEmpty() ? onAllVotesReceived() : steps;
     }
 

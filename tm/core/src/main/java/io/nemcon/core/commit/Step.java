@@ -18,7 +18,7 @@ public sealed interface Step {
 
     /**
      * Checks the branches that look read-only, and completes those that are. Each result goes to {@link
-     * CommitProtocol#onReadOnlyCheckResult}.
+     * Answers#onReadOnlyCheckResult}.
      */
     record EndReadOnly(List<Integer> branches) implements Step {
         public EndReadOnly {
@@ -129,6 +129,14 @@ public sealed interface Step {
 
         /** Handles the coordinator's refusal to retain the locks, or a missing response. No branch will be prepared. */
         List<Step> onAnnouncementFailed(Reason cause, String description);
+
+        /**
+         * Handles the result of a branch's read-only check. YES means that the branch wrote and is still open; NO or
+         * null means that it has failed, without being prepared.
+         */
+        default List<Step> onReadOnlyCheckResult(int number, @Nullable Vote vote, String description) {
+            throw new IllegalStateException("internal error: no read-only check of branch " + number + " was issued");
+        }
 
         /** Handles a branch's vote. Null means that the branch did not respond, so it may be prepared now or later. */
         List<Step> onPrepareResult(int number, @Nullable Vote vote, Witness commitMarker, String description);

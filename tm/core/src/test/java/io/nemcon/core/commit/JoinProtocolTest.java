@@ -74,6 +74,31 @@ class JoinProtocolTest {
     }
 
     @Test
+    void branchThatOnlyReadIsNeitherAnnouncedNorPrepared() {
+        assertThat(protocol.prepare(List.of(new Participant(0, STOCK, true, true, true))))
+                .containsExactly(new Step.EndReadOnly(List.of(0)));
+        assertThat(protocol.onReadOnlyCheckResult(0, Vote.READ_ONLY, "")).isEmpty();
+        assertThat(protocol.vote().vote()).isEqualTo(Vote.READ_ONLY);
+    }
+
+    @Test
+    void branchThatOnlySeemedToReadIsPrepared() {
+        protocol.prepare(List.of(new Participant(0, STOCK, true, true), new Participant(1, MAIL, true, true)));
+        protocol.onReadOnlyCheckResult(0, Vote.READ_ONLY, "");
+        assertThat(protocol.onReadOnlyCheckResult(1, Vote.YES, "")).containsExactly(new Step.Prepare(List.of(1)));
+    }
+
+    @Test
+    void failedReadOnlyCheckRollsBackAllBranchesAndVotesNo() {
+        protocol.prepare(List.of(new Participant(0, STOCK, true, true), branch(1, MAIL)));
+        assertThat(protocol.onReadOnlyCheckResult(0, null, "connection lost"))
+                .containsExactly(new Step.Rollback(List.of(0, 1)));
+        protocol.onBranchCompleted(0, Ended.ROLLED_BACK);
+        protocol.onBranchCompleted(1, Ended.ROLLED_BACK);
+        assertThat(protocol.vote()).isEqualTo(new JoinedVote(SESSION, GTRID, Vote.NO, List.of(), "connection lost"));
+    }
+
+    @Test
     void participantWithoutBranchesVotesReadOnly() {
         assertThat(protocol.prepare(List.of())).isEmpty();
         assertThat(protocol.vote().vote()).isEqualTo(Vote.READ_ONLY);
