@@ -29,8 +29,8 @@ public record NumberedCall(TransactionContext context, long number) {
 
     /** Returns the value of the header {@value TransactionContext#HEADER}. */
     public String transactionHeader() {
-        String plain =
-                new TransactionContext(context.gtrid(), Math.min(context.millisLeft(), MILLIS_LEFT_MAX)).toHeader();
+        String plain = context.withMillisLeft(Math.min(context.millisLeft(), MILLIS_LEFT_MAX))
+                .toHeader();
         int millis = plain.lastIndexOf('-') + 1;
         return plain.substring(0, millis) + "0" + plain.substring(millis);
     }

@@ -41,6 +41,7 @@ final class JoinedCommitDriver implements Terminator {
     private final JoinedTransaction transaction;
     private final JoinProtocol protocol;
     private final JoinedLocks locks;
+    private final JoinKey joinKey;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The transaction's components. Set during construction, before any other thread can see this object. */
@@ -85,6 +86,7 @@ final class JoinedCommitDriver implements Terminator {
         this.environment = environment;
         this.deadline = TransactionDeadline.fromNow(context.millisLeft(), environment.host());
         this.protocol = new JoinProtocol(session, context.gtrid());
+        this.joinKey = new JoinKey(environment.sessions().joinRequests(), context.joinKey());
         this.transaction = new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, parts -> {
             transactionParts = parts;
             return this;
@@ -94,6 +96,11 @@ final class JoinedCommitDriver implements Terminator {
 
     NemconTransaction transaction() {
         return transaction;
+    }
+
+    @Override
+    public JoinKey joinKey() {
+        return joinKey;
     }
 
     SessionId session() {

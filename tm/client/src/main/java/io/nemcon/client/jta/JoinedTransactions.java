@@ -91,6 +91,9 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         if (driver == null) {
             driver = joinOnce(context);
         }
+        if (!driver.joinKey().accepts(context)) {
+            verifyKey(driver, context);
+        }
         if (driver.tryEnterTransaction()) {
             return driver;
         }
@@ -98,6 +101,21 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                 Kind.OVER,
                 "tx " + context.gtrid()
                         + " takes no more work here: its commit or rollback has begun, or its work was rolled back");
+    }
+
+    /** Has the group check a key other than that of the first call. A repeated join changes nothing. */
+    private void verifyKey(JoinedCommitDriver driver, TransactionContext context) {
+        if (!environment.sessions().id().equals(driver.session())) {
+            throw new JoinRefusedException(
+                    Kind.OVER,
+                    "tx " + context.gtrid() + " takes no more work here: the session that joined it has ended");
+        }
+        Result result =
+                requestJoin(context.withMillisLeft(cappedRemainingMs(context))).result();
+        if (!(result instanceof Result.Joined)) {
+            throw toJoinRefusal(context.gtrid(), result);
+        }
+        driver.joinKey().add(context.joinKey());
     }
 
     /**
@@ -161,7 +179,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                     "tx " + gtrid + " can't be joined: limit transactionsMax of " + transactionsMax
                             + " reached (nemcon.transactions-max in Spring Boot)");
         }
-        TransactionContext bounded = new TransactionContext(gtrid, cappedRemainingMs(context));
+        TransactionContext bounded = context.withMillisLeft(cappedRemainingMs(context));
         JoinRequests.Joining joining = requestJoin(bounded);
         if (joining.result() instanceof Result.Joined joined) {
             JoinedCommitDriver driver = drivers.computeIfAbsent(
@@ -220,7 +238,9 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         try {
             return environment
                     .host()
-                    .await(requests.join(context.gtrid()), TimeUnit.MILLISECONDS.toNanos(context.millisLeft()));
+                    .await(
+                            requests.join(context.gtrid(), context.joinKey()),
+                            TimeUnit.MILLISECONDS.toNanos(context.millisLeft()));
         } catch (ExecutionException failed) {
             boolean refused = failed.getCause() instanceof GroupException known
                     && known.knowledge() == GroupException.Knowledge.REFUSED;
@@ -244,6 +264,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                                     ? "this process's group does not know it: it ended long ago, or belongs to"
                                             + " another group"
                                     : "it is " + decided.outcome() + " already"));
+        } else if (result instanceof Result.NotApplicable) {
+            return JoinKey.refusal(gtrid);
         } else if (result instanceof Result.Refused refusal) {
             return new JoinRefusedException(Kind.REFUSED, notJoined + refusal.why());
         }

@@ -1,8 +1,6 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.OnePhaseEnd;
-import io.nemcon.client.branch.PrepareAnswer;
-import io.nemcon.client.jta.PhaseExecutor.Phase;
 import io.nemcon.client.session.Deciders;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.CommitProtocol;

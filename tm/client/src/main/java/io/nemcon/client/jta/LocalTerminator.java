@@ -43,6 +43,9 @@ final class LocalTerminator implements Terminator {
     private volatile @Nullable LocalCommitDriver commitDriver;
     private volatile @Nullable Throwable unexpectedFailure;
 
+    /** Null until the transaction is propagated. Guarded by this. */
+    private @Nullable JoinKey joinKey;
+
     LocalTerminator(TransactionSlot slot, TransactionParts parts) {
         this.slot = slot;
         this.parts = parts;
@@ -187,6 +190,14 @@ final class LocalTerminator implements Terminator {
     @Override
     public void checkLocksBeforeWork() throws SQLException {
         locks.checkBeforeWork();
+    }
+
+    @Override
+    public synchronized JoinKey joinKey() {
+        if (joinKey == null) {
+            joinKey = new JoinKey(parts.environment().sessions().joinRequests(), slot.joinKey());
+        }
+        return joinKey;
     }
 
     @Override

@@ -143,7 +143,12 @@ public class NemconTransaction implements Transaction {
         // Set before the check, because the completing thread reads it once completion has begun.
         propagated = true;
         requireOpen("it can't be propagated to another service");
-        return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
+        long key = joinKey().toSend();
+        return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())), key);
+    }
+
+    JoinKey joinKey() {
+        return terminator.joinKey();
     }
 
     /** Returns the tracker of this transaction's service calls, which is created on first use. */

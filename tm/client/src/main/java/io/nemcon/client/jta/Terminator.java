@@ -49,6 +49,9 @@ interface Terminator {
      */
     default void checkLocksBeforeWork() throws SQLException {}
 
+    /** Returns what this process knows of the transaction's join key. */
+    JoinKey joinKey();
+
     /** Whether a commit on the calling thread would depend on a lock, or on another process. */
     default boolean dependsOnOthers() {
         return true;

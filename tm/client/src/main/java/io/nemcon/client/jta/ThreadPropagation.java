@@ -268,6 +268,9 @@ final class ThreadPropagation implements Propagation {
         if (begunHere.isCompleted()) {
             throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " has already ended");
         }
+        if (!begunHere.joinKey().accepts(context)) {
+            throw JoinKey.refusal(context.gtrid());
+        }
         begunHere.outgoingCalls().markCallbackServed();
         return openScope(context, begunHere, served, () -> {});
     }

@@ -4,6 +4,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.RequestHeader;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ final class ClientSession {
     private final SessionId id;
     private final GroupId group;
     private final int incarnation;
+    private final JoinSecret secret;
     private final Lease lease;
     private final NumberWindow<TransactionSlot> sequences;
 
@@ -44,16 +46,21 @@ final class ClientSession {
 
     private volatile boolean ended;
 
-    ClientSession(SessionId id, GroupId group, int incarnation, Lease lease, int transactionsMax) {
+    ClientSession(SessionId id, GroupId group, int incarnation, JoinSecret secret, Lease lease, int transactionsMax) {
         this.id = id;
         this.group = group;
         this.incarnation = incarnation;
+        this.secret = secret;
         this.lease = lease;
         this.sequences = new NumberWindow<>(transactionsMax);
     }
 
     SessionId id() {
         return id;
+    }
+
+    JoinSecret secret() {
+        return secret;
     }
 
     Lease lease() {

@@ -4,6 +4,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Query;
@@ -29,10 +30,20 @@ public final class JoinRequests {
         this.sessions = sessions;
     }
 
-    /** Joins under the current session. */
+    /** Whether calls may carry join keys, because all nodes and applications know them. May wait for the group. */
+    public boolean areKeysKnownToAll() {
+        return sessions.joinKeys().isKnownToAll();
+    }
+
+    /** Joins under the current session, without a key. */
     public CompletableFuture<Joining> join(Gtrid gtrid) throws SessionException {
+        return join(gtrid, JoinSecret.NO_KEY);
+    }
+
+    /** Joins under the current session. The result is NotApplicable if the group does not accept the key. */
+    public CompletableFuture<Joining> join(Gtrid gtrid, long key) throws SessionException {
         ClientSession session = sessions.succession().alive();
-        Command join = new Command.FromSession(session.header(), new SessionCommand.Join(gtrid));
+        Command join = new Command.FromSession(session.header(), new SessionCommand.Join(gtrid, key));
         return sessions.group().propose(join).thenApply(result -> {
             if (result instanceof Result.SessionEnded) {
                 sessions.succession().ended(session);

@@ -4,6 +4,7 @@ import io.nemcon.client.group.Backoff;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.GroupException;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens one session. Each attempt has the same 128-bit key, so that a lost answer leaves no second session behind. Then
+ * Opens one session. Each attempt has the same random key, so that a lost answer leaves no second session behind. Then
  * asks for the group's id, which is a part of each gtrid.
  */
 final class SessionOpener {
@@ -21,6 +22,7 @@ final class SessionOpener {
     private final Sessions sessions;
     private final Host host;
     private final SessionConfig config;
+    private final JoinSecret secret;
     private final Command.OpenSession command;
     private final boolean endless;
 
@@ -44,8 +46,9 @@ final class SessionOpener {
         this.beganNanos = host.nanoTime();
         this.giveUpNanos = timeout == null ? 0 : beganNanos + timeout.toNanos();
         this.backoff = new Backoff(host, 10, 2_000);
-        this.command = new Command.OpenSession(host.randomLong(), host.randomLong(), config.kind(), config.name(), (int)
-                config.ttl().toMillis());
+        this.secret = new JoinSecret(host.randomLong(), host.randomLong());
+        this.command = secret.openSession(
+                config.kind(), config.name(), (int) config.ttl().toMillis());
     }
 
     /** Completes once the session is the current one. Fails with a {@link GroupException}. */
@@ -83,6 +86,7 @@ final class SessionOpener {
                         session,
                         group.group(),
                         group.incarnation(),
+                        secret,
                         new Lease(config.ttl().toNanos(), beganNanos),
                         config.transactionsMax());
                 sessions.succession().adopt(made);

@@ -53,6 +53,11 @@ public final class TransactionSlot extends NumberWindow.Slot {
         return known;
     }
 
+    /** Returns the key with which other sessions may join the transaction. */
+    public long joinKey() {
+        return session.secret().keyOf(gtrid());
+    }
+
     /** Whether this resource may decide the transaction: the group knows that agents have to ask there. */
     public boolean isDecidedIn(ResourceName resource) {
         return session.deciders().covers(resource, number(), confirmed);

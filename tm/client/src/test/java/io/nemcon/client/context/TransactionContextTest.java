@@ -34,7 +34,10 @@ class TransactionContextTest {
         "01-ID, does not have the form version-gtrid-milliseconds",
         "01-ID--5, does not have the form version-gtrid-milliseconds",
         "01-ID-5;admin=1, does not have the form version-gtrid-milliseconds",
-        "02-ID-5, 'format version 02, but this process supports only 01: upgrade'",
+        "02-ID-5, does not have the form version-gtrid-milliseconds",
+        "02-ID-0000000000000000-5, does not have the form version-gtrid-milliseconds",
+        "01-ID-0123456789abcdef-5, does not have the form version-gtrid-milliseconds",
+        "03-ID-5, 'format version 03, but this process supports only 01 and 02: upgrade'",
         "01-ZEROS-5, is not a transaction id"
     })
     void whatIsNoContextIsRefusedInWords(String header, String why) {
@@ -44,6 +47,17 @@ class TransactionContextTest {
                         .isEqualTo(JoinRefusedException.Kind.MALFORMED))
                 .hasMessageContaining("the header nemcon-tx can't be read")
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void theJoinKeyIsInTheHeaderButInNoMessage() {
+        TransactionContext context = new TransactionContext(GTRID, 999_999_999_999_999L, 0xfedc_ba98_7654_3210L);
+        String header = context.toHeader();
+        assertThat(header).contains("fedcba9876543210").hasSizeLessThanOrEqualTo(TransactionContext.HEADER_LENGTH_MAX);
+        assertThat(TransactionContext.parse(header)).isEqualTo(context);
+
+        assertThat(context.toString()).doesNotContain("fedcba", Long.toString(context.joinKey()));
+        assertThatThrownBy(() -> TransactionContext.parse(header + "x")).hasMessageNotContaining("fedc");
     }
 
     @Test

@@ -18,12 +18,14 @@ import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
@@ -142,6 +144,39 @@ class JoinedTransactionsTest {
         Answer answer =
                 app.agentPort().query(new Query.Outcomes(List.of(gtrid))).get(20, TimeUnit.SECONDS);
         return ((Answer.Outcomes) answer).outcomes().get(0).outcome();
+    }
+
+    @Test
+    void guessedContextIsRefusedByAServiceThatHasJoinedOneThatHasNotAndTheCaller() throws Exception {
+        TransactionContext genuine = begin();
+        callService(stock, genuine, scope -> enlist(stock, "shelf", shelf));
+
+        for (long key : new long[] {0, genuine.joinKey() + 1}) {
+            TransactionContext guessed = new TransactionContext(genuine.gtrid(), genuine.millisLeft(), key);
+            for (Nemcon process : List.of(stock, mail, app)) {
+                assertThatThrownBy(() -> callService(process, guessed, JoinedScope::setRollbackOnly))
+                        .isInstanceOf(JoinRefusedException.class)
+                        .hasMessageContaining("lacks its join key")
+                        .hasMessageNotContaining(Long.toHexString(genuine.joinKey()));
+            }
+        }
+        app.transactionManager().commit();
+        assertThat(shelf.calls()).contains("commit");
+    }
+
+    @Test
+    void contextsHaveNoKeyWhileAnOlderApplicationIsInTheGroup() throws Exception {
+        try (GroupChannel older = node.channel("older")) {
+            older.propose(new Command.OpenSession(1, 2, SessionKind.CLIENT, "older", 60_000))
+                    .get(20, TimeUnit.SECONDS);
+
+            TransactionContext context = begin();
+            assertThat(context.toHeader()).matches("01-[0-9a-f]{56}-[0-9]+");
+            callService(stock, context, scope -> enlist(stock, "shelf", shelf));
+            callService(app, context, scope -> enlist(app, "orders", orders));
+            app.transactionManager().commit();
+        }
+        assertThat(shelf.calls()).contains("commit");
     }
 
     private int unfinishedTransactionCount() throws Exception {
@@ -585,7 +620,7 @@ class JoinedTransactionsTest {
     void afterTimeoutInServiceRejoinIsRefusedAndCommitRollsBack() throws Exception {
         TransactionContext context = begin();
         enlist(app, "orders", orders);
-        callService(stock, new TransactionContext(context.gtrid(), 1_000), scope -> enlist(stock, "shelf", shelf));
+        callService(stock, context.withMillisLeft(1_000), scope -> enlist(stock, "shelf", shelf));
         shelf.awaitCall("rollback");
         assertJoinRefused(stock, context, Kind.OVER, "takes no more work here");
         assertThatThrownBy(() -> app.transactionManager().commit()).isInstanceOf(RollbackException.class);

@@ -7,6 +7,7 @@ import static io.nemcon.client.session.Interleavings.together;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Result;
@@ -110,7 +111,8 @@ class SessionInterleavingsIT {
     }
 
     private static LockClaim claim() {
-        ClientSession session = new ClientSession(new SessionId(1), new GroupId(1), 1, new Lease(1_000, 0), 10);
+        ClientSession session =
+                new ClientSession(new SessionId(1), new GroupId(1), 1, new JoinSecret(1, 2), new Lease(1_000, 0), 10);
         return new LockClaim(
                 new LockClaims(null),
                 session,

@@ -86,7 +86,7 @@ final class CommandRunner implements Command.Visitor<Result> {
         if (command.reason() == EndReason.EXPIRED && command.proposerTerm() != ledger.term) {
             return new Result.NotApplicable(); // a deposed leader's view of a lease
         }
-        ledger.sessions.end(session, command.reason(), ledger.timeMs, ledger.index);
+        new JoinKeys(ledger).watch(() -> ledger.sessions.end(session, command.reason(), ledger.timeMs, ledger.index));
         ledger.emit(new Effect.SessionEnded(session.id, command.reason()));
         ledger.abortedBelow(session.id, Long.MAX_VALUE, Reason.SESSION_ENDED);
         abortJoinedBy(session.id);
@@ -238,7 +238,7 @@ final class CommandRunner implements Command.Visitor<Result> {
             return new Result.NotApplicable();
         }
         new HeldBranches(ledger).beforeVersion(command.version());
-        ledger.version = command.version();
+        new JoinKeys(ledger).watch(() -> ledger.version = command.version());
         return new Result.Done();
     }
 

@@ -83,6 +83,9 @@ public final class Ledger {
     long term;
     long timeMs;
 
+    /** Until when joins without a key are still accepted; see {@link JoinKeys}. */
+    long keylessUntilMs;
+
     /** The newest entry whose hash was noted, and that hash. Not part of the state that is hashed. */
     long notedIndex;
 
@@ -383,6 +386,9 @@ public final class Ledger {
         }
         unlistedCommits.hashInto(hash);
         ranges.hashInto(hash);
+        if (keylessUntilMs != 0) {
+            hash.add(keylessUntilMs);
+        }
         return hash.value();
     }
 

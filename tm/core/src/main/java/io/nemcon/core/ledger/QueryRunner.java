@@ -64,6 +64,8 @@ final class QueryRunner {
             return status();
         } else if (query instanceof Query.Group) {
             return new Answer.Group(ledger.requireGroup(), ledger.incarnation);
+        } else if (query instanceof Query.JoinKeys) {
+            return new Answer.JoinKeys(new JoinKeys(ledger).areKnownToAll());
         } else if (query instanceof Query.Agents agents) {
             return new Answer.Agents(agents.resources().stream()
                     .map(name -> agentState(agents.session(), name))

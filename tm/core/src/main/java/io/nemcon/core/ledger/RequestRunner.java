@@ -192,6 +192,10 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         if (outcome != Outcome.PENDING) {
             return new Result.Decided(outcome, ledger.reason(gtrid));
         }
+        Session owner = ledger.ownerOf(gtrid);
+        if (owner == null || !new JoinKeys(ledger).admits(command, owner)) {
+            return new Result.NotApplicable();
+        }
         int place = ledger.joins.of(gtrid).indexOf(sender) + 1;
         if (place > 0) {
             return new Result.Joined(place);

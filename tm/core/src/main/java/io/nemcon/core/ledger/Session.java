@@ -4,6 +4,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
+import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
@@ -97,6 +98,12 @@ final class Session {
                 && name.equals(command.name())
                 && ttlMs == command.ttlMs()
                 && credential.equals(command.credential());
+    }
+
+    /** Returns null if its process is of a release without join keys. */
+    @Nullable
+    JoinSecret joinSecret() {
+        return JoinSecret.ofSession(keyHigh, keyLow);
     }
 
     boolean alive() {

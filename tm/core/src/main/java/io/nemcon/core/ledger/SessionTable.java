@@ -3,6 +3,7 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
+import io.nemcon.core.protocol.SessionKind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,8 @@ final class SessionTable {
 
     /** The newest entry through which expired outcomes wait for scans. */
     private long awaitedScanIndex;
+
+    private int aliveWithoutJoinKeys;
 
     @Nullable
     Session find(SessionId id) {
@@ -59,20 +62,36 @@ final class SessionTable {
         lastEndIndex = Math.max(lastEndIndex, session.endIndex);
         if (session.alive()) {
             aliveByKey.put(new Key(session.keyHigh, session.keyLow), session);
+            aliveWithoutJoinKeys += lacksJoinKeys(session) ? 1 : 0;
         }
     }
 
     void end(Session session, EndReason reason, long nowMs, long index) {
         session.end(reason, nowMs, index);
         lastEndIndex = index;
-        aliveByKey.remove(new Key(session.keyHigh, session.keyLow));
+        removeFromAlive(session);
     }
 
     /** Ends a session that was alive in the backup from which the group is restored. */
     void cutOff(Session session, long nowMs, long index) {
         session.cutOff(nowMs, index);
         lastEndIndex = index;
+        removeFromAlive(session);
+    }
+
+    private void removeFromAlive(Session session) {
         aliveByKey.remove(new Key(session.keyHigh, session.keyLow));
+        aliveWithoutJoinKeys -= lacksJoinKeys(session) ? 1 : 0;
+    }
+
+    /** A standalone agent joins no transaction, so its release does not matter. */
+    private static boolean lacksJoinKeys(Session session) {
+        return session.kind == SessionKind.CLIENT && session.joinSecret() == null;
+    }
+
+    /** Returns how many applications of a release without join keys are alive. */
+    int aliveWithoutJoinKeys() {
+        return aliveWithoutJoinKeys;
     }
 
     /** Forgets the ended sessions that match. */

@@ -117,6 +117,22 @@ enum SnapshotSection {
         void read(ByteReader in, Ledger ledger) {
             ledger.resources.all().forEach(resource -> resource.counters.readFrom(in));
         }
+    },
+    JOIN_KEYS {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.keylessUntilMs != 0;
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            out.writeLong(ledger.keylessUntilMs);
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.keylessUntilMs = in.readLong();
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

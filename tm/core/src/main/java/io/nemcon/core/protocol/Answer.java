@@ -28,6 +28,7 @@ public sealed interface Answer
                 Answer.Audit,
                 Answer.Status,
                 Answer.Group,
+                Answer.JoinKeys,
                 Answer.Agents,
                 Answer.Clearances,
                 LockAnswer,
@@ -303,6 +304,9 @@ public sealed interface Answer
 
     /** Answers {@link Query.Group}. */
     record Group(GroupId group, int incarnation) implements Answer {}
+
+    /** Answers {@link Query.JoinKeys}: whether all nodes and applications of the group know join keys. */
+    record JoinKeys(boolean knownToAll) implements Answer {}
 
     /** Answers {@link Query.Agents}: one row for each resource, in the order of the question. */
     record Agents(List<AgentState> agents) implements Answer {

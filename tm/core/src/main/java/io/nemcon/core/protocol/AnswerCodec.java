@@ -39,6 +39,7 @@ public final class AnswerCodec {
     private static final int GROUP = 40;
     private static final int AGENTS = 41;
     private static final int CLEARANCES = 42; // 43 to 45 are in PrimaryCodec
+    private static final int JOIN_KEYS = 46;
 
     private AnswerCodec() {}
 
@@ -76,6 +77,8 @@ public final class AnswerCodec {
             out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
         } else if (answer instanceof Answer.Group group) {
             out.writeByte(GROUP).writeLong(group.group().bits()).writeInt(group.incarnation());
+        } else if (answer instanceof Answer.JoinKeys keys) {
+            out.writeByte(JOIN_KEYS).writeBoolean(keys.knownToAll());
         } else if (answer instanceof Answer.Agents agents) {
             writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
         } else if (answer instanceof Answer.Clearances cleared) {
@@ -129,6 +132,7 @@ public final class AnswerCodec {
             case REHEARSED -> new Answer.Rehearsed(in.readString());
             case STANDING -> new Answer.Standing(in.readVar(), in.readVar());
             case GROUP -> new Answer.Group(new GroupId(in.readLong()), in.readInt());
+            case JOIN_KEYS -> new Answer.JoinKeys(in.readBoolean());
             case AGENTS -> new Answer.Agents(readList(in, AnswerCodec::readAgent));
             case CLEARANCES -> new Answer.Clearances(readList(in, from -> Enums.read(from, Clearance.values())));
             case PrimaryCodec.SERVERS, PrimaryCodec.ALIASES, PrimaryCodec.COUNTERS -> PrimaryCodec.read(tag, in);

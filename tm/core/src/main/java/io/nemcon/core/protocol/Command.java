@@ -40,7 +40,8 @@ public sealed interface Command {
     /**
      * Opens a session, or answers with the one that the same key opened and that is still alive.
      *
-     * @param keyHigh with {@code keyLow} 128 random bits of the client, so that a repeat opens no second session
+     * @param keyHigh with {@code keyLow} a random key of the client, so that a repeat opens no second session. It is a
+     *     secret; see {@link JoinSecret}
      * @param credential the name of the client's credential, which the node fills in; empty for the shared one
      */
     record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs, String credential)
@@ -59,6 +60,13 @@ public sealed interface Command {
         /** Creates the command as a client sends it, without a credential. */
         public OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs) {
             this(keyHigh, keyLow, kind, name, ttlMs, "");
+        }
+
+        /** Leaves out the key, which is a secret. */
+        @Override
+        public String toString() {
+            return "OpenSession[kind=" + kind + ", name=" + name + ", ttlMs=" + ttlMs + ", credential=" + credential
+                    + "]";
         }
 
         @Override

@@ -49,6 +49,7 @@ public final class CommandCodec {
     private static final int JOIN = 26;
     private static final int DECIDE_JOINED = 27; // DECIDE that names joined sessions
     private static final int RECOGNIZE = 28;
+    private static final int JOIN_WITH_KEY = 29;
     private static final int SCANNED = 20;
     private static final int OPEN_INCIDENT = 21;
     private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 38 and 44 in OperatorCodec
@@ -116,6 +117,7 @@ public final class CommandCodec {
             case DECIDE,
                     DECIDE_JOINED,
                     JOIN,
+                    JOIN_WITH_KEY,
                     FINISHED,
                     REGISTER_AGENT,
                     UNREGISTER_AGENT,
@@ -171,6 +173,7 @@ public final class CommandCodec {
                         readDecidedBranches(in));
             case DECIDE_JOINED -> readJoined(in);
             case JOIN -> new SessionCommand.Join(Gtrid.readFrom(in));
+            case JOIN_WITH_KEY -> readJoinWithKey(in);
             case FINISHED -> new SessionCommand.Finished(readFinishedBranches(in));
             case REGISTER_AGENT -> new SessionCommand.RegisterAgent(new ResourceName(in.readString()), in.readVar());
             case UNREGISTER_AGENT ->
@@ -215,6 +218,14 @@ public final class CommandCodec {
             throw new MalformedBytesException("a DECIDE command that depends on locks has no fencing token");
         }
         return decide;
+    }
+
+    private static SessionCommand readJoinWithKey(ByteReader in) {
+        SessionCommand.Join join = new SessionCommand.Join(Gtrid.readFrom(in), in.readLong());
+        if (join.key() == JoinSecret.NO_KEY) {
+            throw new MalformedBytesException("a JOIN command with a key has none");
+        }
+        return join;
     }
 
     private static SessionCommand readJoined(ByteReader in) {
@@ -430,8 +441,9 @@ public final class CommandCodec {
 
         @Override
         public ByteWriter join(SessionCommand.Join command) {
-            command.gtrid().writeTo(begin(JOIN));
-            return out;
+            boolean hasKey = command.key() != JoinSecret.NO_KEY;
+            command.gtrid().writeTo(begin(hasKey ? JOIN_WITH_KEY : JOIN));
+            return hasKey ? out.writeLong(command.key()) : out;
         }
 
         @Override

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
  * 14  committed branches that are prepared in a restored database are held until an operator has said what was
  *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
  *     database server ({@link DeciderCommand.ServerFound}); it may be removed while sessions that have closed it are
- *     alive; commit counters ({@link DeciderCommand.Counted})
+ *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@link JoinSecret})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -131,6 +131,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version the ledger keeps the commit counters of databases. */
     public static final int WITH_COUNTERS = 14;
 
+    /** Since this version a session may have to show a key to join a transaction. */
+    public static final int WITH_JOIN_KEYS = 14;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
 
@@ -159,6 +162,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
+        }
+        if (request.body() instanceof SessionCommand.Join join && join.key() != JoinSecret.NO_KEY) {
+            return WITH_JOIN_KEYS;
         }
         if (request.body() instanceof DeciderCommand.ServerFound) {
             return WITH_PRIMARIES;

@@ -25,6 +25,7 @@ public sealed interface Query
                 Query.Audit,
                 Query.Status,
                 Query.Group,
+                Query.JoinKeys,
                 Query.Agents,
                 DeciderQuery,
                 LockQuery,
@@ -158,6 +159,9 @@ public sealed interface Query
      * Asks for the group's id. Unlike {@link Status}, the answer does not grow with the group. Older nodes refuse it.
      */
     record Group() implements Query {}
+
+    /** Asks whether calls may carry the keys of {@link JoinSecret}. Older nodes refuse it. */
+    record JoinKeys() implements Query {}
 
     /**
      * Asks for the state of a session's agents of these resources. Answered with {@link Answer.Agents}. Older nodes

@@ -28,13 +28,14 @@ public final class QueryCodec {
     private static final int RESOURCE = 11;
     private static final int REHEARSE = 12;
     private static final int STANDING = 13;
-    private static final int AUDIT = 16; // 14, 15, 18, 19, 23, 44 and 45 are in DeciderCodec
+    private static final int AUDIT = 16; // 14, 15, 18, 19, 23 and 44 to 46 are in DeciderCodec
     private static final int LOCKS = 20;
     private static final int CLAIMS = 21;
     private static final int AWAITED = 22;
     private static final int SEARCH = 17;
     private static final int GROUP = 40;
     private static final int AGENTS = 41; // 42 and 43 are in RestoreCodec
+    private static final int JOIN_KEYS = 47;
 
     private QueryCodec() {}
 
@@ -51,6 +52,8 @@ public final class QueryCodec {
             out.writeByte(STATUS);
         } else if (query instanceof Query.Group) {
             out.writeByte(GROUP);
+        } else if (query instanceof Query.JoinKeys) {
+            out.writeByte(JOIN_KEYS);
         } else if (query instanceof Query.Agents agents) {
             out.writeByte(AGENTS).writeVar(agents.session().index());
             AnswerCodec.writeList(out, agents.resources(), (to, resource) -> to.writeString(resource.value()));
@@ -141,6 +144,7 @@ public final class QueryCodec {
                 case SESSIONS -> new Query.Sessions();
                 case STATUS -> new Query.Status();
                 case GROUP -> new Query.Group();
+                case JOIN_KEYS -> new Query.JoinKeys();
                 case AGENTS ->
                     new Query.Agents(
                             new SessionId(in.readVar()),

@@ -66,9 +66,23 @@ public sealed interface SessionCommand
 
     /**
      * Joins a transaction that another session began. Has to be answered before any work is done in it; refused once
-     * the transaction is decided.
+     * the transaction is decided. Answered with NotApplicable if the key is wrong, or missing where it is needed.
+     *
+     * @param key see {@link JoinSecret}
      */
-    record Join(Gtrid gtrid) implements SessionCommand {
+    record Join(Gtrid gtrid, long key) implements SessionCommand {
+
+        /** Creates a join without a key. */
+        public Join(Gtrid gtrid) {
+            this(gtrid, JoinSecret.NO_KEY);
+        }
+
+        /** Leaves out the key, which is a secret. */
+        @Override
+        public String toString() {
+            return "Join[gtrid=" + gtrid + "]";
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.join(this);

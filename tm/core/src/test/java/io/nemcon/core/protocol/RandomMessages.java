@@ -86,7 +86,7 @@ final class RandomMessages {
                         any(Reason.values()),
                         list(5, this::decided),
                         list(4, this::session));
-            case 8 -> new SessionCommand.Join(gtrid());
+            case 8 -> new SessionCommand.Join(gtrid(), random.nextBoolean() ? JoinSecret.NO_KEY : random.nextLong());
             case 2 -> new SessionCommand.Finished(list(5, () -> new FinishedBranch(branch())));
             case 3 -> new SessionCommand.RegisterAgent(resource(), number());
             case 4 -> new SessionCommand.UnregisterAgent(resource(), number());
@@ -258,7 +258,8 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(32)) {
+        return switch (random.nextInt(33)) {
+            case 32 -> new Query.JoinKeys();
             case 31 -> new DeciderQuery.Counters(resource());
             case 29 -> new DeciderQuery.Servers(resource(), random.nextBoolean() ? null : session());
             case 30 -> new DeciderQuery.Aliases();
@@ -298,7 +299,8 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(25)) {
+            case 24 -> new Answer.JoinKeys(random.nextBoolean());
             case 23 -> new PrimaryAnswer.Counters(random.nextBoolean(), list(3, this::counter), list(3, this::counter));
             case 21 ->
                 new PrimaryAnswer.Servers(

@@ -168,6 +168,7 @@ class WireRolesTest {
                         new Query.Outcomes(List.of(gtrid)),
                         new Query.Status(),
                         new Query.Group(),
+                        new Query.JoinKeys(),
                         new Query.Agents(session, List.of(orders)),
                         new Query.Transaction(gtrid),
                         new Query.Unfinished(orders),

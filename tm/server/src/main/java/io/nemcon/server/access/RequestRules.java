@@ -67,6 +67,7 @@ public final class RequestRules {
             Map.entry(Query.Outcomes.class, EVERYBODY),
             Map.entry(Query.Status.class, EVERYBODY),
             Map.entry(Query.Group.class, EVERYBODY),
+            Map.entry(Query.JoinKeys.class, EVERYBODY),
             Map.entry(Query.Agents.class, EVERYBODY),
             Map.entry(Query.Transaction.class, EVERYBODY),
             Map.entry(Query.Unfinished.class, EVERYBODY),

@@ -86,7 +86,7 @@ class ServicesAutoConfigurationTest {
                     }
                     transaction.rollback();
                     assertThat(sent).hasSize(2).first().isNull();
-                    assertThat(sent.get(1)).startsWith("01-");
+                    assertThat(sent.get(1)).startsWith("02-");
                 });
     }
 
