@@ -63,6 +63,16 @@ public interface Branch {
      */
     PrepareAnswer endReadOnly();
 
+    /**
+     * Completes the branch before its transaction ends, if it provably holds no write, lock, snapshot or session state.
+     * After true, only {@link #release} or {@link #rollback} follows, and the branch's handles have to continue on its
+     * {@linkplain Enlister.BranchContext#successorOf successor}. After false, the branch is as it was, unless it has
+     * failed.
+     */
+    default boolean endIfIdle() {
+        return false;
+    }
+
     /** Prepares the branch (XA 3.3, xa_prepare). A NO vote means that the branch has verifiably been rolled back. */
     PrepareAnswer prepare();
 

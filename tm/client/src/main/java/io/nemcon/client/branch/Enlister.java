@@ -71,6 +71,22 @@ public interface Enlister {
         }
 
         /**
+         * Whether this process serves calls in the transaction, so that the branch has to tell plain reads from other
+         * statements. Cheap.
+         */
+        default boolean servesCalls() {
+            return false;
+        }
+
+        /**
+         * Returns the branch that takes the place of one that has {@linkplain Branch#endIfIdle ended early}, and opens it
+         * if there is none.
+         */
+        default Branch successorOf(BranchId ended) throws SQLException {
+            throw new SQLException("branch " + ended + " has ended", "25000");
+        }
+
+        /**
          * Marks the transaction for rollback. Does nothing once its commit or rollback has begun.
          *
          * @param reason the reason, worded to follow a colon in a message

@@ -1,5 +1,7 @@
 package io.nemcon.client.jta;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
@@ -45,6 +47,9 @@ final class BranchList {
      * Whether other processes may take part in the transaction, which rules out last resource commit. Guarded by this.
      */
     private boolean spansServices;
+
+    /** The last branch of each resource that has ended before the transaction. Guarded by this. */
+    private Map<Long, Enlistment> endedEarlyByResourceHash = Map.of();
 
     BranchList(Host host, BranchNumbers numbers, int branchesMax, TransactionMetrics metrics) {
         this.host = host;
@@ -131,7 +136,7 @@ final class BranchList {
             BranchId id, Object key, ResourceName resource, BranchFactory factory, BranchContext context)
             throws SQLException {
         Branch branch = factory.open(id, context);
-        return new Enlistment(host, id.number(), resource, key, branch, metrics);
+        return new Enlistment(host, id.number(), resource, key, factory, branch, metrics);
     }
 
     private String noMoreWorkMessage(String reason) {
@@ -226,6 +231,39 @@ final class BranchList {
             }
         }
         return null;
+    }
+
+    /**
+     * Ends the branches that hold nothing, and gives their connections back. No other thread may work in the
+     * transaction meanwhile.
+     */
+    void releaseIdleBranches() {
+        for (Enlistment branch : branches) {
+            if (hasNumbersToSpare() && branch.endIfIdle() && removeUnlessFrozen(branch)) {
+                branch.release();
+            }
+        }
+    }
+
+    private synchronized boolean hasNumbersToSpare() {
+        return numbers.remaining() > BranchNumbers.NUMBERS_MAX / 2;
+    }
+
+    private synchronized boolean removeUnlessFrozen(Enlistment ended) {
+        if (freezeReason != null) {
+            return false; // The rollback that has begun releases it.
+        }
+        if (endedEarlyByResourceHash.isEmpty()) {
+            endedEarlyByResourceHash = new HashMap<>();
+        }
+        endedEarlyByResourceHash.put(ended.resource().hash(), ended);
+        branches = branches.stream().filter(other -> !other.equals(ended)).toList();
+        return true;
+    }
+
+    /** Returns a branch of the same resource as this one that has ended early; null if there is none. */
+    synchronized @Nullable Enlistment endedEarly(BranchId id) {
+        return endedEarlyByResourceHash.get(id.resourceHash());
     }
 
     /** Refuses further branches with the given reason, and returns the enlisted ones. */

@@ -38,8 +38,12 @@ final class BranchNumbers {
         return gtrid;
     }
 
+    int remaining() {
+ return endExclusive - nextNumber;
+}
+
     boolean isExhausted() {
-        return nextNumber >= endExclusive;
+        return remaining() <= 0;
     }
 
     BranchId nextBranchId(ResourceName resource) {

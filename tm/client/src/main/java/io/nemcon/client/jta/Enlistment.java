@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
@@ -37,6 +38,7 @@ final class Enlistment {
     private final int number;
     private final ResourceName resource;
     private final Object key;
+    private final BranchFactory factory;
     private final Branch branch;
     private final TransactionMetrics metrics;
     private final HostLock callLock;
@@ -55,12 +57,13 @@ final class Enlistment {
 
     private volatile boolean completionStepRunning;
 
-    Enlistment(Host host, int number, ResourceName resource, Object key, Branch branch, TransactionMetrics metrics) {
+    Enlistment(Host host, int number, ResourceName resource, Object key, BranchFactory factory, Branch branch, TransactionMetrics metrics) {
         this.callLock = new HostLock(host);
         this.cancelLock = new HostLock(host);
         this.number = number;
         this.resource = resource;
         this.key = key;
+        this.factory = factory;
         this.branch = branch;
         this.metrics = metrics;
     }
@@ -80,6 +83,10 @@ final class Enlistment {
     Branch branch() {
         return branch;
     }
+
+    BranchFactory factory() {
+ return factory;
+}
 
     ResourceName resource() {
         return resource;
@@ -194,6 +201,13 @@ final class Enlistment {
         boolean[] snapshot = new boolean[1];
         runIfActive(() -> snapshot[0] = branch.hasSnapshot(), "hasSnapshot");
         return snapshot[0];
+    }
+
+    /** See {@link Branch#endIfIdle}. Returns false if the branch's commit or rollback has begun. */
+    boolean endIfIdle() {
+        boolean[] ended = new boolean[1];
+        runIfActive(() -> ended[0] = branch.endIfIdle(), "endIfIdle");
+        return ended[0];
     }
 
     /** Suspends the branch, unless its commit or rollback has begun. */

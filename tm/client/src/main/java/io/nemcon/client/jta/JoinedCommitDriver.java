@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.node.host.HostLock;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
@@ -44,6 +45,9 @@ final class JoinedCommitDriver implements Terminator {
     private final JoinKey joinKey;
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** Keeps threads from entering the transaction while idle connections are given back. Taken before the lock. */
+    private final HostLock entryLock;
+
     /** The transaction's components. Set during construction, before any other thread can see this object. */
     private @Nullable TransactionParts transactionParts;
 
@@ -85,6 +89,7 @@ final class JoinedCommitDriver implements Terminator {
         this.session = session;
         this.environment = environment;
         this.deadline = TransactionDeadline.fromNow(context.millisLeft(), environment.host());
+        this.entryLock = new HostLock(environment.host());
         this.protocol = new JoinProtocol(session, context.gtrid());
         this.joinKey = new JoinKey(environment.sessions().joinRequests(), context.joinKey());
         this.transaction = new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, parts -> {
@@ -111,6 +116,7 @@ final class JoinedCommitDriver implements Terminator {
      * Registers a thread that starts working in the transaction. Returns false if the transaction accepts no more work.
      */
     boolean tryEnterTransaction() {
+        entryLock.lock();
         lock.lock();
         try {
             boolean open = isProtocolActive() && !voteRequested && !rollbackRequested && outcome == null;
@@ -118,6 +124,28 @@ final class JoinedCommitDriver implements Terminator {
                 activeThreadCount++;
             }
             return open;
+        } finally {
+            lock.unlock();
+            entryLock.unlock();
+        }
+    }
+
+    @Override
+    public void releaseIdleConnections() {
+        entryLock.lock();
+        try {
+            if (isOnlyThread() && parts().lifecycle().status() == Status.STATUS_ACTIVE) {
+                parts().branches().releaseIdleBranches();
+            }
+        } finally {
+            entryLock.unlock();
+        }
+    }
+
+    private boolean isOnlyThread() {
+        lock.lock();
+        try {
+            return activeThreadCount == 1;
         } finally {
             lock.unlock();
         }
@@ -130,11 +158,14 @@ final class JoinedCommitDriver implements Terminator {
     /** Unregisters a thread that has finished working in the transaction. */
     void leaveTransaction() {
         locks.awaitWithdrawals();
-        lock.lock();
+        entryLock.lock();
         try {
-            activeThreadCount--;
+            releaseIdleConnections();
         } finally {
+            lock.lock();
+            activeThreadCount--;
             lock.unlock();
+            entryLock.unlock();
         }
         scheduleNextStep();
     }

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.core.id.BranchId;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -347,6 +348,11 @@ public class NemconTransaction implements Transaction {
         return branch;
     }
 
+    /** Gives back the connections that hold nothing, if the calling thread is the only one that serves a call. */
+    void releaseIdleConnections() {
+        terminator.releaseIdleConnections();
+    }
+
     /** Returns the object through which frameworks set savepoints and isolation, which is created on first use. */
     TransactionControl control() {
         synchronized (lock) {
@@ -528,6 +534,19 @@ public class NemconTransaction implements Transaction {
         @Override
         public boolean isOnlyParticipant() {
             return branches.all().size() == 1 && !propagated && !terminator.dependsOnOthers();
+        }
+
+        @Override
+        public boolean servesCalls() {
+            return joinCount.get() > 0;
+        }
+
+        @Override
+        public Branch successorOf(BranchId ended) throws SQLException {
+            Enlistment before = branches.endedEarly(ended);
+            return before == null
+                    ? BranchContext.super.successorOf(ended)
+                    : enlist(before.resource(), before.factory());
         }
 
         @Override

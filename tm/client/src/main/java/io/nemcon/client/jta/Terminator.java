@@ -49,6 +49,12 @@ interface Terminator {
      */
     default void checkLocksBeforeWork() throws SQLException {}
 
+    /**
+     * Gives back the connections that hold no write, lock or snapshot, if this process has joined the transaction and
+     * the calling thread is the only one in it.
+     */
+    default void releaseIdleConnections() {}
+
     /** Returns what this process knows of the transaction's join key. */
     JoinKey joinKey();
 

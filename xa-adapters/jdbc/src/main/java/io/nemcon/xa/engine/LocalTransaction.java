@@ -46,6 +46,11 @@ public interface LocalTransaction {
     /** Ends the transaction if it wrote nothing. Returns false if it did write; then it is open as before. */
     boolean endIfReadOnly() throws SQLException;
 
+    /** Whether {@link #endIfReadOnly} may be tried before the commit, because more work can follow its refusal. */
+    default boolean canEndEarly() {
+        return false;
+    }
+
     /** Gets the evidence that will prove a one-phase commit, if that is wanted and takes a command of its own. */
     default void beforeOnePhaseCommit() throws SQLException {}
 

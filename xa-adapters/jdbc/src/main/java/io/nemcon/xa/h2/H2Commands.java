@@ -121,6 +121,11 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
+    public boolean canEndEarly() {
+ return true;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (connection.hasWritten()) {
             return false;

@@ -13,7 +13,8 @@ import java.util.concurrent.Executor;
 
 /**
  * A handle of the application on its branch's connection. Closing it closes its statements and nothing else: the
- * connection stays with the branch. As thread-safe as the driver's connection.
+ * connection stays with the branch. If the branch ends early between two calls of a service, the handle continues
+ * on its successor. As thread-safe as the driver's connection.
  */
 final class EnlistedConnection extends DelegatingConnection implements BranchHandle {
 
@@ -23,8 +24,8 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private static final String NOT_ONES_OWN = "; if a library makes this call, run the library outside the"
             + " transaction, with @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume()";
 
-    private final WorkGate gate;
-    private final Connection target;
+    private volatile WorkGate gate;
+    private volatile Connection target;
     private final OpenStatements statements = new OpenStatements(this);
     private volatile boolean closed;
 
@@ -41,6 +42,11 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     void requireUsable() throws SQLException {
         if (closed) {
             throw new SQLException("this connection is closed; get a new one from the data source", "08003");
+        }
+        if (gate.hasEndedEarly()) {
+            EnlistedConnection successor = gate.handleOfSuccessor();
+            target = successor.target; // First, because other threads go by the gate.
+            gate = successor.gate;
         }
         gate.requireOpen();
     }
@@ -71,7 +77,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public boolean isClosed() {
-        return closed || gate.isSealed();
+        return closed || (gate.isSealed() && !gate.hasEndedEarly());
     }
 
     @Override
@@ -81,7 +87,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public boolean isValid(int timeout) throws SQLException {
-        return !isClosed() && gate.validate(() -> target.isValid(timeout));
+        return !isClosed() && (gate.hasEndedEarly() || gate.validate(() -> target.isValid(timeout)));
     }
 
     @Override
@@ -168,6 +174,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     }
 
     private Savepoint savepoint(WorkGate.Work set) throws SQLException {
+        gate.keepConnection();
         gate.requireAllowed("SAVEPOINT"); // as if it were a statement, for whoever listens
         return (Savepoint) Objects.requireNonNull(gate.run(true, set));
     }
@@ -199,6 +206,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     private void run(boolean onlyRead, Call call) throws SQLException {
         requireUsable();
+        gate.keepConnection();
         gate.run(onlyRead, () -> {
             call.make();
             return null;
@@ -208,12 +216,16 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     @Override
     public void abort(Executor executor) throws SQLException {
         closed = true;
-        target.abort(executor);
+        if (!gate.hasEndedEarly()) { // Otherwise somebody else has the connection.
+ target.abort(executor);
+}
     }
 
     @Override
     public DatabaseMetaData getMetaData() throws SQLException {
-        return HandleProxies.metaData(this, delegate().getMetaData());
+        DatabaseMetaData metaData = delegate().getMetaData();
+ gate.keepConnection();
+        return HandleProxies.metaData(this, metaData);
     }
 
     // ---- statements
@@ -281,8 +293,8 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     }
 
     private <S> S prepare(String sql, EnlistedStatement.Call<S> call) throws SQLException {
-        gate.requireAllowed(sql);
         requireUsable();
+        gate.requireAllowed(sql);
         try {
             return call.run();
         } catch (SQLException e) {

@@ -1,5 +1,8 @@
 package io.nemcon.xa.handle;
 
+import java.sql.NClob;
+import java.sql.Clob;
+import java.sql.Blob;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -145,6 +148,42 @@ final class EnlistedResultSet extends EnlistedWrapper<ResultSet>
     @Override
     public <T> @Nullable T getObject(String label, Class<T> type) throws SQLException {
         return wrapAs(type, delegate().getObject(label, type));
+    }
+
+    @Override
+    public @Nullable Blob getBlob(int index) throws SQLException {
+        return locator(delegate().getBlob(index));
+    }
+
+    @Override
+    public @Nullable Blob getBlob(String label) throws SQLException {
+        return locator(delegate().getBlob(label));
+    }
+
+    @Override
+    public @Nullable Clob getClob(int index) throws SQLException {
+        return locator(delegate().getClob(index));
+    }
+
+    @Override
+    public @Nullable Clob getClob(String label) throws SQLException {
+        return locator(delegate().getClob(label));
+    }
+
+    @Override
+    public @Nullable NClob getNClob(int index) throws SQLException {
+        return locator(delegate().getNClob(index));
+    }
+
+    @Override
+    public @Nullable NClob getNClob(String label) throws SQLException {
+        return locator(delegate().getNClob(label));
+    }
+
+    /** A driver may read a large object over the connection at any time before the transaction ends. */
+    private <T> @Nullable T locator(@Nullable T largeObject) {
+        handle.gate().keepConnection();
+        return largeObject;
     }
 
     private <T> @Nullable T wrapAs(Class<T> type, @Nullable T value) {

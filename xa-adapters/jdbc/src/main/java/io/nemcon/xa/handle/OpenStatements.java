@@ -19,28 +19,36 @@ final class OpenStatements {
     }
 
     Statement plain(Statement statement) {
-        open.add(statement);
+        add(statement);
         return new EnlistedStatement<>(handle, statement, SqlText.NONE);
     }
 
     PreparedStatement prepared(String sql, PreparedStatement statement) {
-        open.add(statement);
+        add(statement);
         return new EnlistedPreparedStatement(handle, statement, sql);
     }
 
     CallableStatement callable(String sql, CallableStatement statement) {
-        open.add(statement);
+        add(statement);
         return HandleProxies.callable(handle, statement, sql);
     }
 
+    private void add(Statement statement) {
+ open.add(statement);
+ handle.gate().countStatements(1);
+}
+
     /** Called when a statement is closed on its own. */
     void forget(Statement statement) {
-        open.remove(statement);
+        if (open.remove(statement)) {
+ handle.gate().countStatements(-1);
+}
     }
 
     void closeAll() throws SQLException {
         for (Statement statement : open.drain()) {
             statement.close();
+            handle.gate().countStatements(-1);
         }
     }
 }

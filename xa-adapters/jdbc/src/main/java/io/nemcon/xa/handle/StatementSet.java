@@ -22,12 +22,13 @@ final class StatementSet {
         others.add(statement);
     }
 
-    synchronized void remove(Statement statement) {
+    /** Returns whether it had the statement. */
+    synchronized boolean remove(Statement statement) {
         if (first == statement) {
             first = null;
-        } else if (others != null) {
-            others.remove(statement);
+            return true;
         }
+        return others != null && others.remove(statement);
     }
 
     synchronized List<Statement> all() {

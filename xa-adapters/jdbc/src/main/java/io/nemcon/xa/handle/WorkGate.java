@@ -1,5 +1,8 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.client.branch.JdbcBranch;
+import io.nemcon.core.protocol.Vote;
+import java.util.function.Supplier;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
@@ -42,6 +45,8 @@ public final class WorkGate {
     private static final TextCache<String> ORDINARY = new TextCache<>(sql ->
             SqlText.hasSeveral(sql) || SqlText.endOfTransaction(sql, 0) != null ? "" : SqlText.firstWord(sql, 0));
 
+    private static final TextCache<Boolean> PLAIN_READS = new TextCache<>(PlainReads::onlyReads);
+
     private final BranchId id;
     private final Connection connection;
     private final BranchContext context;
@@ -60,6 +65,14 @@ public final class WorkGate {
 
     /** Null if any statement may take the snapshot. */
     private final @Nullable SnapshotCheck snapshot;
+
+    private final AtomicInteger openStatements = new AtomicInteger();
+
+    /** Whether the work may have left a write, a lock, a snapshot or session state on the connection. */
+    private volatile boolean mayHoldState;
+
+    /** Whether the branch has ended before its transaction, so that its handles continue on another. */
+    private volatile boolean endedEarly;
 
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
@@ -88,9 +101,55 @@ public final class WorkGate {
         if (!OwnStatements.isConnecting()) {
             return new EnlistedConnection(this, connection);
         }
+        mayHoldState = true;
         listener.beforeOwnStatements();
         return new EnlistedConnection(
                 this, connection instanceof FilteredConnection filtered ? filtered.unfiltered() : connection);
+    }
+
+    /**
+     * Ends the branch early if its work was nothing but plain reads that left no snapshot and no open statement.
+     *
+     * @param end ends the sealed branch if its database confirms that, and returns its vote
+     * @return whether the branch has ended
+     */
+    public boolean endIfIdle(Supplier<@Nullable Vote> end) {
+        if (mayHoldState || openStatements.get() > 0 || isBusy() || isSealed()) {
+            return false;
+        }
+        mayHoldState = keepsSnapshot();
+        if (mayHoldState) {
+            return false;
+        }
+        Vote vote = end.get();
+        endedEarly = vote == Vote.READ_ONLY;
+        if (vote == Vote.YES) { // A view has written.
+            mayHoldState = true;
+            inside.getAndUpdate(count -> count & ~SEALED);
+        }
+        return endedEarly;
+    }
+
+    boolean hasEndedEarly() {
+        return endedEarly;
+    }
+
+    /** Returns a handle on the branch that takes the place of this one, which {@link #hasEndedEarly}. */
+    EnlistedConnection handleOfSuccessor() throws SQLException {
+        if (context.successorOf(id) instanceof JdbcBranch successor
+                && successor.newHandle() instanceof EnlistedConnection handle) {
+            return handle;
+        }
+        throw over();
+    }
+
+    void countStatements(int opened) {
+        openStatements.addAndGet(opened);
+    }
+
+    /** Keeps the branch from ending early, because something refers to its connection or session. */
+    void keepConnection() {
+        mayHoldState = true;
     }
 
     /** Refuses new work from now on. */
@@ -131,6 +190,7 @@ public final class WorkGate {
 
     /** See {@link io.nemcon.xa.spi.BranchHandle#changeSession}. */
     Runnable changeSession() {
+        keepConnection();
         unrestoredChanges.incrementAndGet();
         return unrestoredChanges::decrementAndGet;
     }
@@ -218,6 +278,7 @@ public final class WorkGate {
     }
 
     void unwrapped() {
+        keepConnection();
         listener.unwrapped();
     }
 
@@ -354,6 +415,7 @@ public final class WorkGate {
             setRollbackOnly(stale.get(), refusal);
             throw refusal;
         }
+        classify(text);
         Object result;
         try {
             listener.starting(text);
@@ -369,8 +431,16 @@ public final class WorkGate {
         return result;
     }
 
+    private void classify(SqlText text) {
+        boolean plainRead = text.onlyReads() && context.servesCalls() && (text.sql().isEmpty() || PLAIN_READS.get(text.sql()));
+        if (!plainRead) {
+            keepConnection();
+        }
+    }
+
     /** Tells the listener that work failed. Returns the error for the application. */
     private SQLException failed(SqlText text, SQLException failure) {
+        keepConnection();
         session.onError(failure);
         listener.failed(failure);
         String ended = listener.endedBy(text);

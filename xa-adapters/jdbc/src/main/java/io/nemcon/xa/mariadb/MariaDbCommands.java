@@ -85,6 +85,11 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
+    public boolean canEndEarly() {
+ return true;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {
             return false;

@@ -104,6 +104,11 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
+    public boolean canEndEarly() {
+ return true;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (work.mayHaveWritten()) {
             return false;

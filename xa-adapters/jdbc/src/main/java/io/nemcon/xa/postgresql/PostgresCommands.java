@@ -153,6 +153,11 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
     }
 
     @Override
+    public boolean canEndEarly() {
+ return true;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (!work.any()) {
             return true;

@@ -104,6 +104,11 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     }
 
     @Override
+    public boolean endIfIdle() {
+        return database.canEndEarly() && looksReadOnly() && gate.endIfIdle(() -> endReadOnly().vote());
+    }
+
+    @Override
     public boolean hasSnapshot() {
         return database.work().any() && gate.keepsSnapshot() && !gate.allowsLateLock();
     }

@@ -90,6 +90,11 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     }
 
     @Override
+    public boolean canEndEarly() {
+ return true;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         return session.endIfReadOnly();
     }
