@@ -79,6 +79,14 @@ public interface Enlister {
         }
 
         /**
+         * Returns the lowest isolation level at which statements may run now, or {@link
+         * BranchSettings#DEFAULT_ISOLATION}. Cheap.
+         */
+        default int requiredIsolation() {
+            return BranchSettings.DEFAULT_ISOLATION;
+        }
+
+        /**
          * Returns the branch that takes the place of one that has {@linkplain Branch#endIfIdle ended early}, and opens it
          * if there is none.
          */

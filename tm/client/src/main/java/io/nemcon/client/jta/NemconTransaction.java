@@ -523,7 +523,7 @@ public class NemconTransaction implements Transaction {
         @Override
         public BranchSettings settings() {
             TransactionControl current = control;
-            return current == null ? BranchSettings.DEFAULTS : current.settings();
+            return current == null ? BranchSettings.DEFAULTS : current.settingsOfNextBranch();
         }
 
         @Override
@@ -534,6 +534,12 @@ public class NemconTransaction implements Transaction {
         @Override
         public boolean isOnlyParticipant() {
             return branches.all().size() == 1 && !propagated && !terminator.dependsOnOthers();
+        }
+
+        @Override
+        public int requiredIsolation() {
+            TransactionControl current = control;
+            return current == null ? BranchSettings.DEFAULT_ISOLATION : current.requiredIsolation();
         }
 
         @Override

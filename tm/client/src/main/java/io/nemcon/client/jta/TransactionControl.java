@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.JdbcBranch;
@@ -45,6 +46,9 @@ public final class TransactionControl {
     private volatile BranchSettings settings = BranchSettings.DEFAULTS;
     private volatile boolean hasFailedCall;
 
+    /** The isolation levels that running methods have asked for. */
+    private final List<Integer> requiredLevels = new CopyOnWriteArrayList<>();
+
     TransactionControl(NemconTransaction transaction, Lifecycle lifecycle, BranchList branches) {
         this.transaction = transaction;
         this.lifecycle = lifecycle;
@@ -75,6 +79,30 @@ public final class TransactionControl {
     /** Returns how the next branch will begin. */
     public BranchSettings settings() {
         return settings;
+    }
+
+    /**
+     * Applies an isolation level to the method that serves a call. Branches that begin meanwhile get that level, and
+     * those that are open at a lower one refuse statements, because a database can't change it afterwards.
+     *
+     * @return what to run, once, when the method has ended
+     */
+    public Runnable requireIsolation(int level) {
+        transaction.releaseIdleConnections();
+        requiredLevels.add(level);
+        return () -> requiredLevels.remove(Integer.valueOf(level));
+    }
+
+    int requiredIsolation() {
+        return requiredLevels.isEmpty()
+                ? BranchSettings.DEFAULT_ISOLATION
+                : requiredLevels.stream().reduce(BranchSettings.DEFAULT_ISOLATION, Math::max);
+    }
+
+    BranchSettings settingsOfNextBranch() {
+        BranchSettings configured = settings;
+        int required = requiredIsolation();
+        return required > configured.isolation() ? new BranchSettings(required, configured.readOnly()) : configured;
     }
 
     /** Whether any resource of this process takes part in the transaction. */

@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.core.protocol.Vote;
 import java.util.function.Supplier;
@@ -73,6 +74,9 @@ public final class WorkGate {
 
     /** Whether the branch has ended before its transaction, so that its handles continue on another. */
     private volatile boolean endedEarly;
+
+    /** An isolation level that the branch is known to have at least. */
+    private volatile int verifiedIsolation = BranchSettings.DEFAULT_ISOLATION;
 
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
@@ -415,6 +419,7 @@ public final class WorkGate {
             setRollbackOnly(stale.get(), refusal);
             throw refusal;
         }
+        requireIsolation(text);
         classify(text);
         Object result;
         try {
@@ -429,6 +434,22 @@ public final class WorkGate {
             throw ended(ended, null);
         }
         return result;
+    }
+
+    private void requireIsolation(SqlText text) throws SQLException {
+        int required = context.requiredIsolation();
+        if (required <= verifiedIsolation || SqlText.READ.equals(text)) {
+            return;
+        }
+        int actual = isolation();
+        if (actual < required) {
+            throw new SQLException(
+                    "this method asks for a higher isolation level than that with which transaction " + id.gtrid()
+                            + " has already used its database here. Give the earlier method the same level, or set"
+                            + " it on the data source",
+                    "25001");
+        }
+        verifiedIsolation = actual;
     }
 
     private void classify(SqlText text) {

@@ -1,5 +1,7 @@
 package io.nemcon.spring.boot.joined;
 
+import io.nemcon.client.jta.TransactionControl;
+import org.springframework.transaction.TransactionDefinition;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
@@ -35,6 +37,7 @@ public final class JoinedSynchronization {
     private ThreadState state = ThreadState.BEGUN;
     private @Nullable DefaultTransactionStatus outermostMethod;
     private List<TransactionSynchronization> olderThanMethod = List.of();
+    private @Nullable Runnable endIsolation;
     private boolean completing;
     private boolean calledBeforeCompletion;
 
@@ -69,8 +72,8 @@ public final class JoinedSynchronization {
         return () -> {
             try {
                 if (!completing) {
-                    outermostMethod = null;
-                    closeEntityManagers(true);
+forgetMethod();
+ closeEntityManagers(true);
                 }
             } finally {
                 unbind.run();
@@ -104,9 +107,22 @@ public final class JoinedSynchronization {
         return method == outermostMethod;
     }
 
-    void beginMethod(DefaultTransactionStatus method) {
+    /** Without the caller's transaction, the method would begin one of its own, so it gets its isolation level. */
+    void beginMethod(DefaultTransactionStatus method, int isolation) {
+        forgetMethod();
         outermostMethod = method;
         olderThanMethod = TransactionSynchronizationManager.getSynchronizations();
+        if (isolation != TransactionDefinition.ISOLATION_DEFAULT) {
+            endIsolation = TransactionControl.of(transaction).requireIsolation(isolation);
+        }
+    }
+
+    private void forgetMethod() {
+        outermostMethod = null;
+        if (endIsolation != null) {
+            endIsolation.run();
+            endIsolation = null;
+        }
     }
 
     /** Writes the entities of the outermost method, after its listeners have had their say. */
@@ -124,8 +140,8 @@ public final class JoinedSynchronization {
     }
 
     void endMethod(boolean succeeded) {
-        outermostMethod = null;
-        closeEntityManagers(succeeded);
+forgetMethod();
+ closeEntityManagers(succeeded);
     }
 
     /** Closes the entity managers that Spring has opened so far, and resets that of open-in-view. */

@@ -22,11 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @SuppressWarnings("serial") // like its superclass, which can only be deserialized where there is JNDI
 public class ParticipatingTransactionManager extends JtaTransactionManager {
 
-    /** Limits the memory for the warnings, because a program may give each transaction another name. */
-    private static final int ISOLATION_WARNINGS = 100;
-
     private final transient Propagation propagation;
-    private final transient Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
 
     public ParticipatingTransactionManager(Nemcon nemcon) {
         super(nemcon.userTransaction(), nemcon.transactionManager());
@@ -61,8 +57,7 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
         JoinedSynchronization joined = JoinedSynchronization.current();
         boolean outermost = status.isNewSynchronization();
         if (joined != null && status.hasTransaction() && !joined.isInMethod()) {
-            joined.beginMethod(status);
-            warnOfIgnoredIsolation(definition);
+            joined.beginMethod(status, definition.getIsolationLevel());
             outermost = !joined.sharesEntityManagers();
         }
         methodBegins(status, definition);
@@ -82,17 +77,6 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
 
     /** Called for each method that has no savepoint, before open entity managers join its transaction. */
     protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {}
-
-    /** Without the caller's transaction, this method would begin one of its own, and get its isolation level. */
-    private void warnOfIgnoredIsolation(TransactionDefinition definition) {
-        String method = Objects.requireNonNullElse(definition.getName(), "A TransactionTemplate");
-        if (definition.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT
-                && warnedMethods.size() < ISOLATION_WARNINGS
-                && warnedMethods.add(method)) {
-            logger.warn(method + " asks for an isolation level that is not applied, because this service has joined its"
-                    + " caller's transaction. Set the level on the service's data source instead.");
-        }
-    }
 
     /**
      * Refuses a savepoint for the outermost method of a joined request, where there is JPA. Spring opens no entity

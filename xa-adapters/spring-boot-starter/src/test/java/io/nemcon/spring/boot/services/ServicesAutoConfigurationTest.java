@@ -107,31 +107,6 @@ class ServicesAutoConfigurationTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void anIsolationLevelThatAJoinedMethodDoesNotGetIsReportedOnce(CapturedOutput output) {
-        application.withPropertyValues("nemcon.services.join=supported").run(context -> {
-            TransactionTemplate method = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-            method.setName("Stock.take");
-            method.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
-            method.executeWithoutResult(status -> {});
-            assertThat(output.getAll()).doesNotContain("Stock.take");
-
-            Nemcon nemcon = context.getBean(Nemcon.class);
-            nemcon.userTransaction().begin();
-            String header = nemcon.propagation().require().toHeader();
-            Transaction ofCaller = nemcon.transactionManager().suspend();
-            JoinedScope joined = nemcon.propagation().joinRequired(header);
-            try (joined) {
-                method.executeWithoutResult(status -> {});
-                method.executeWithoutResult(status -> {});
-            }
-            ofCaller.rollback();
-
-            assertThat(output.getAll()).containsOnlyOnce("Stock.take asks for an isolation level that is not applied");
-        });
-    }
-
-    @Test
     void aNameThatCanNotBeOneStopsTheApplication() {
         application.withPropertyValues("nemcon.services.called=http://stock").run(context -> assertThat(context)
                 .getFailure()
