@@ -30,6 +30,11 @@ public interface Branch {
     /** Whether only reads were seen so far, so that {@link #endReadOnly} is worth its round trip. */
     boolean looksReadOnly();
 
+    /** Whether the branch may have written. Unlike {@link #looksReadOnly}, it may ask the database. */
+    default boolean hasWritten() {
+        return !looksReadOnly();
+    }
+
     /**
      * Whether the branch may read from a snapshot (REPEATABLE READ or above), and so miss later commits. A distributed
      * lock taken now would not protect its reads. Returns false if this is unknown.

@@ -79,6 +79,13 @@ public interface Enlister {
         }
 
         /**
+         * Notes a statement that is no plain read, if this process {@linkplain #servesCalls serves calls}.
+         *
+         * @param writes false for a query that writes only if one of its functions does
+         */
+        default void onPossibleWrite(boolean writes) {}
+
+        /**
          * Returns the lowest isolation level at which statements may run now, or {@link
          * BranchSettings#DEFAULT_ISOLATION}. Cheap.
          */

@@ -203,6 +203,13 @@ final class Enlistment {
         return snapshot[0];
     }
 
+    /** Whether the branch may have written, which is assumed if it can't be asked. */
+    boolean hasWritten() {
+        boolean[] written = {true};
+        runIfActive(() -> written[0] = branch.hasWritten(), "hasWritten");
+        return written[0];
+    }
+
     /** See {@link Branch#endIfIdle}. Returns false if the branch's commit or rollback has begun. */
     boolean endIfIdle() {
         boolean[] ended = new boolean[1];

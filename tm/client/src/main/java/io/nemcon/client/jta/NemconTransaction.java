@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import java.util.function.BooleanSupplier;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
@@ -71,6 +72,9 @@ public class NemconTransaction implements Transaction {
     private volatile boolean resultDelivered;
 
     private volatile @Nullable TransactionControl control;
+
+    /** Null until somebody watches for writes. Written under the lock. */
+    private volatile @Nullable WriteCounts writeCounts;
 
     /** Null until an XAResource is enlisted or delisted. Guarded by the lock. */
     private @Nullable XaResourceEnlister xaEnlister;
@@ -297,6 +301,7 @@ public class NemconTransaction implements Transaction {
         requireOpen("a resource can't be enlisted");
         throwIfRollbackOnly();
         try {
+            onPossibleWrite(true); // What is done with an XAResource is not seen.
             RollbackCause cause = xaEnlister().enlist(resource, context);
             if (cause != null) {
                 lifecycle.markRollbackOnly(cause);
@@ -346,6 +351,28 @@ public class NemconTransaction implements Transaction {
             current.onBranchEnlisted(branch);
         }
         return branch;
+    }
+
+    /** See {@link TransactionControl#watchWrites}. */
+    BooleanSupplier watchWrites() {
+        synchronized (lock) {
+            WriteCounts counts = writeCounts;
+            if (counts == null) {
+                counts = new WriteCounts(branches);
+                writeCounts = counts;
+            }
+            return counts.watch();
+        }
+    }
+
+    /** See {@link BranchContext#onPossibleWrite}. */
+    void onPossibleWrite(boolean writes) {
+        WriteCounts counts = writeCounts;
+        if (counts != null && writes) {
+            counts.countWrite();
+        } else if (counts != null) {
+            counts.countUnclearQuery();
+        }
     }
 
     /** Gives back the connections that hold nothing, if the calling thread is the only one that serves a call. */
@@ -535,6 +562,11 @@ public class NemconTransaction implements Transaction {
         public boolean isOnlyParticipant() {
             return branches.all().size() == 1 && !propagated && !terminator.dependsOnOthers();
         }
+
+        @Override
+        public void onPossibleWrite(boolean writes) {
+ NemconTransaction.this.onPossibleWrite(writes);
+}
 
         @Override
         public int requiredIsolation() {

@@ -245,6 +245,9 @@ final class OutgoingCalls {
 
         @Override
         public void received(Receipt receipt) {
+            if (participants.showWorkOfCall(receipt.participants())) {
+                transaction.onPossibleWrite(true);
+            }
             participants.add(receipt.participants());
             if (receipt.asksForAnotherInstance()) {
                 String reason = receipt.kind() == Receipt.Kind.STOPPING
@@ -257,6 +260,9 @@ final class OutgoingCalls {
 
         @Override
         public void succeededWithoutReceipt(String service, boolean mustJoin) {
+ if (mustJoin) {
+ transaction.onPossibleWrite(true);
+}
             checkServiceJoined(
                     service, mustJoin && !environment.inMemoryLedger()); // Tests call stubs, which cannot join.
         }

@@ -50,6 +50,19 @@ final class Participants {
         }
     }
 
+    /**
+     * Whether the participants of a receipt show that the call may have written: the called service, which comes first,
+     * has written, or a write of another is new.
+     */
+    synchronized boolean showWorkOfCall(List<Participant> ofReceipt) {
+        return (!ofReceipt.isEmpty() && !ofReceipt.get(0).written().isEmpty())
+                || ofReceipt.stream()
+                        .filter(other -> !other.session().equals(ownSession))
+                        .anyMatch(other -> !writeHashesBySession
+                                .getOrDefault(other.session(), Set.of())
+                                .containsAll(other.written()));
+    }
+
     synchronized List<SessionId> otherSessions() {
         return List.copyOf(writeHashesBySession.keySet());
     }

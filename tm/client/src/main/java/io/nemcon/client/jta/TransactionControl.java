@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import java.util.function.BooleanSupplier;
 import java.util.concurrent.CopyOnWriteArrayList;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
@@ -182,6 +183,15 @@ public final class TransactionControl {
      */
     public void holdChangesInMemory() {
         transaction.outgoingCalls().participants().markUnflushedChanges();
+        transaction.onPossibleWrite(true);
+    }
+
+    /**
+     * Returns a test for whether the transaction may have written from now on, in this process or in a service that it
+     * calls. The test may ask the databases. Only for a thread that has joined the transaction.
+     */
+    public BooleanSupplier watchWrites() {
+        return transaction.watchWrites();
     }
 
     /** Whether another process began the transaction. */

@@ -46,6 +46,11 @@ public interface LocalTransaction {
     /** Ends the transaction if it wrote nothing. Returns false if it did write; then it is open as before. */
     boolean endIfReadOnly() throws SQLException;
 
+    /** Whether it may have written. Asks the server, if that can tell more than the text of the statements. */
+    default boolean hasWritten() throws SQLException {
+        return work().mayHaveWritten();
+    }
+
     /** Whether {@link #endIfReadOnly} may be tried before the commit, because more work can follow its refusal. */
     default boolean canEndEarly() {
         return false;

@@ -126,6 +126,11 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
 }
 
     @Override
+    public boolean hasWritten() throws SQLException {
+ return connection.hasWritten();
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (connection.hasWritten()) {
             return false;

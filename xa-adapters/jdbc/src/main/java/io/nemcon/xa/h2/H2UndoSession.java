@@ -44,6 +44,11 @@ final class H2UndoSession implements UndoSession {
     }
 
     @Override
+    public boolean hasWritten() throws SQLException {
+ return connection.hasWritten();
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (connection.hasWritten()) {
             return false;

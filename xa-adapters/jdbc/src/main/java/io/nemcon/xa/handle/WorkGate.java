@@ -118,7 +118,7 @@ public final class WorkGate {
      * @return whether the branch has ended
      */
     public boolean endIfIdle(Supplier<@Nullable Vote> end) {
-        if (mayHoldState || openStatements.get() > 0 || isBusy() || isSealed()) {
+        if (!context.servesCalls() || mayHoldState || openStatements.get() > 0 || isBusy() || isSealed()) {
             return false;
         }
         mayHoldState = keepsSnapshot();
@@ -453,9 +453,12 @@ public final class WorkGate {
     }
 
     private void classify(SqlText text) {
-        boolean plainRead = text.onlyReads() && context.servesCalls() && (text.sql().isEmpty() || PLAIN_READS.get(text.sql()));
-        if (!plainRead) {
+        if (!context.servesCalls()) {
+            return;
+        }
+        if (!text.onlyReads() || !(text.sql().isEmpty() || PLAIN_READS.get(text.sql()))) {
             keepConnection();
+            context.onPossibleWrite(!text.onlyReads());
         }
     }
 

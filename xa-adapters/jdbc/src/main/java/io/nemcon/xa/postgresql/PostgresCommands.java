@@ -158,6 +158,11 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
 }
 
     @Override
+    public boolean hasWritten() throws SQLException {
+ return work.any() && session.xidIfAssigned() != null;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (!work.any()) {
             return true;

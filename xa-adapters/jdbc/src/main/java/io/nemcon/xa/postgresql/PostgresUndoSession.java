@@ -88,6 +88,11 @@ final class PostgresUndoSession implements UndoSession {
     }
 
     @Override
+    public boolean hasWritten() throws SQLException {
+ return work.any() && session.xidIfAssigned() != null;
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         if (!work.any()) {
             return true;

@@ -104,6 +104,16 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     }
 
     @Override
+    public boolean hasWritten() {
+        try {
+            return !looksReadOnly() || gate.isBusy() || database.hasWritten();
+        } catch (SQLException unknown) {
+            connection.lose();
+            return true;
+        }
+    }
+
+    @Override
     public boolean endIfIdle() {
         return database.canEndEarly() && looksReadOnly() && gate.endIfIdle(() -> endReadOnly().vote());
     }

@@ -95,6 +95,11 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
 }
 
     @Override
+    public boolean hasWritten() throws SQLException {
+ return session.hasWritten();
+}
+
+    @Override
     public boolean endIfReadOnly() throws SQLException {
         return session.endIfReadOnly();
     }

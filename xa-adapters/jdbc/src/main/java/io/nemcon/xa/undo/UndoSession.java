@@ -61,6 +61,11 @@ public interface UndoSession {
      */
     boolean endIfReadOnly() throws SQLException;
 
+    /** See {@link io.nemcon.xa.engine.LocalTransaction#hasWritten}. */
+    default boolean hasWritten() throws SQLException {
+ return observedWork().mayHaveWritten();
+}
+
     /**
      * Writes the branch's row to the undo log and commits the local transaction, in one round trip.
      *

@@ -38,6 +38,10 @@ public final class JoinedSynchronization {
     private @Nullable DefaultTransactionStatus outermostMethod;
     private List<TransactionSynchronization> olderThanMethod = List.of();
     private @Nullable Runnable endIsolation;
+
+    /** The last outermost method of the running call. */
+    private @Nullable TransactionDefinition lastMethod;
+
     private boolean completing;
     private boolean calledBeforeCompletion;
 
@@ -67,6 +71,7 @@ public final class JoinedSynchronization {
         Set<Object> ofThread =
                 new HashSet<>(TransactionSynchronizationManager.getResourceMap().keySet());
         state.restore();
+        lastMethod = null;
         Runnable unbind = bound.bind();
         OF_THREAD.set(this);
         return () -> {
@@ -108,13 +113,20 @@ forgetMethod();
     }
 
     /** Without the caller's transaction, the method would begin one of its own, so it gets its isolation level. */
-    void beginMethod(DefaultTransactionStatus method, int isolation) {
+    void beginMethod(DefaultTransactionStatus method, TransactionDefinition definition) {
         forgetMethod();
+ lastMethod = definition;
+ int isolation = definition.getIsolationLevel();
         outermostMethod = method;
         olderThanMethod = TransactionSynchronizationManager.getSynchronizations();
         if (isolation != TransactionDefinition.ISOLATION_DEFAULT) {
             endIsolation = TransactionControl.of(transaction).requireIsolation(isolation);
         }
+    }
+
+    /** Whether this exception has left a method of the running call whose {@code noRollbackFor} names it. */
+    public boolean keepsWorkAfter(Throwable thrown) {
+        return lastMethod != null && CommitRules.keepWork(lastMethod, thrown);
     }
 
     private void forgetMethod() {

@@ -57,7 +57,7 @@ public class ParticipatingTransactionManager extends JtaTransactionManager {
         JoinedSynchronization joined = JoinedSynchronization.current();
         boolean outermost = status.isNewSynchronization();
         if (joined != null && status.hasTransaction() && !joined.isInMethod()) {
-            joined.beginMethod(status, definition.getIsolationLevel());
+            joined.beginMethod(status, definition);
             outermost = !joined.sharesEntityManagers();
         }
         methodBegins(status, definition);

@@ -169,10 +169,10 @@ public class ServicesAutoConfiguration {
 
         /** Runs inside of the transaction. */
         @Bean
-        FilterRegistrationBean<ServerErrorsRollBack> nemconServerErrorsRollBack(
+        FilterRegistrationBean<FailedCallsRollBack> nemconServerErrorsRollBack(
                 Nemcon nemcon, ServicesProperties properties) {
-            FilterRegistrationBean<ServerErrorsRollBack> filter =
-                    new FilterRegistrationBean<>(new ServerErrorsRollBack(nemcon));
+            FilterRegistrationBean<FailedCallsRollBack> filter =
+                    new FilterRegistrationBean<>(new FailedCallsRollBack(nemcon));
             filter.setUrlPatterns(properties.getJoinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.LOWEST_PRECEDENCE - 9);
