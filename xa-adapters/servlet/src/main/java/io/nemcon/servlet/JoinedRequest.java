@@ -13,7 +13,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
  * see its threads, and what they do would silently commit by itself. So {@code startAsync} is refused, unless the
  * filter allows it; then what the container runs for the request is part of the transaction too.
  */
-final class JoinedRequest extends HttpServletRequestWrapper {
+final class JoinedRequest extends UnlistedHeaders.Request {
 
     private final Propagation propagation;
     private final TransactionContext transaction;

@@ -1,5 +1,6 @@
 package io.nemcon.services.grpc;
 
+import io.nemcon.client.context.ServiceCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -63,6 +64,9 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         String number = headers.get(PropagatingGrpcCalls.NUMBER);
+        String participants = headers.get(PropagatingGrpcCalls.PARTICIPANTS);
+        // An interceptor that copies all metadata to further calls must not pass the transaction on.
+        ServiceCall.HEADERS.forEach(name -> headers.discardAll(PropagatingGrpcCalls.key(name)));
         AnsweredCall<Q, A> answered = new AnsweredCall<>(call);
         return new SimpleForwardingServerCallListener<>(next.startCall(answered, headers)) {
             /** The service's method runs in here. */
@@ -73,7 +77,7 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
                     scope = joined.join(
                             header,
                             number,
-                            headers.get(PropagatingGrpcCalls.PARTICIPANTS),
+participants,
                             call.getMethodDescriptor().getFullMethodName());
                 } catch (JoinRefusedException refused) {
                     refuse(

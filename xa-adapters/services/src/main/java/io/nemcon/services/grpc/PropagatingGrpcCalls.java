@@ -78,7 +78,7 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
         };
     }
 
-    private static Metadata.Key<String> key(String name) {
+    static Metadata.Key<String> key(String name) {
         return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.servlet.UnlistedHeaders;
 import io.nemcon.client.Nemcon;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.grpc.JoiningGrpcCalls;
@@ -164,6 +165,15 @@ public class ServicesAutoConfiguration {
             filter.setUrlPatterns(properties.getJoinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.LOWEST_PRECEDENCE - 10);
+            return filter;
+        }
+
+        @Bean
+        FilterRegistrationBean<UnlistedHeaders> nemconUnlistedHeaders(ServicesProperties properties) {
+            FilterRegistrationBean<UnlistedHeaders> filter = new FilterRegistrationBean<>(new UnlistedHeaders());
+            filter.setUrlPatterns(properties.getJoinPaths());
+            filter.setDispatcherTypes(DispatcherType.REQUEST);
+            filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
             return filter;
         }
 
