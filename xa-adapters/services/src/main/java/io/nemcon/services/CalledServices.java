@@ -1,5 +1,6 @@
 package io.nemcon.services;
 
+import java.util.concurrent.Callable;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.ServiceCall;
@@ -46,6 +47,12 @@ public final class CalledServices {
 
     private final Affinities affinities = new Affinities();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    private final Set<String> reportedFromTasks = ConcurrentHashMap.newKeySet();
+
+    /** The transaction that has handed the thread's task over without a {@link ThreadHandOff}; null if none has. */
+    @SuppressWarnings("ThreadLocalUsage") // Each instance has its own services.
+    private final ThreadLocal<@Nullable Transaction> originOfTask = new ThreadLocal<>();
 
     /** Null for all services. */
     private final @Nullable Set<String> names;
@@ -116,6 +123,8 @@ public final class CalledServices {
                 }
             }
             reportUnnamed(String.join(" ", names), Level.WARN);
+        } else {
+            reportCallOfTask(originOfTask.get(), names);
         }
         return null;
     }
@@ -127,8 +136,12 @@ public final class CalledServices {
     public Sender ofThisThread() {
         Source source = source();
         Level level = propagation.isJoined() ? Level.WARN : Level.INFO; // Callers often use APIs of other parties.
+        Transaction origin = originOfTask.get();
         return address -> {
             if (source == null) {
+                if (origin != null) {
+                    reportCallOfTask(origin, authority(address));
+                }
                 return null;
             } else if (isNamed(authority(address))) {
                 return carried(source, String.valueOf(address));
@@ -136,6 +149,71 @@ public final class CalledServices {
             reportUnnamed(authority(address), level);
             return null;
         };
+    }
+
+    /**
+     * Returns a task for an executor that reports its calls of these services, if the calling thread has a transaction.
+     * Such calls are not part of that transaction, unless the task comes from a {@link #handOff}.
+     */
+    public <T> Callable<T> reportingCalls(Callable<T> task) {
+        Transaction origin = activeOrigin();
+        if (origin == null) {
+            return task;
+        }
+        return () -> {
+            Runnable restore = beginTask(origin);
+            try {
+                return task.call();
+            } finally {
+                restore.run();
+            }
+        };
+    }
+
+    /** Like {@link #reportingCalls(Callable)}. */
+    public Runnable reportingCalls(Runnable task) {
+        Transaction origin = activeOrigin();
+        if (origin == null) {
+            return task;
+        }
+        return () -> {
+            Runnable restore = beginTask(origin);
+            try {
+                task.run();
+            } finally {
+                restore.run();
+            }
+        };
+    }
+
+    /** Leaves out a transaction that is over, because its callbacks mean their tasks to be independent. */
+    private @Nullable Transaction activeOrigin() {
+        Source source = source();
+        try {
+            return source != null && source.transaction().getStatus() == Status.STATUS_ACTIVE ? source.transaction() : null;
+        } catch (SystemException broken) {
+            throw new IllegalStateException("the status of the thread's transaction could not be determined", broken);
+        }
+    }
+
+    private Runnable beginTask(Transaction origin) {
+        Transaction before = originOfTask.get();
+        originOfTask.set(origin);
+        return () -> originOfTask.set(before);
+    }
+
+    private void reportCallOfTask(@Nullable Transaction origin, String... names) {
+        for (String service : names) {
+            if (origin != null && isNamed(service) && reportedFromTasks.size() < REPORTED_MAX && reportedFromTasks.add(service)) {
+                LOG.warn(
+                        "{} is called by a task that {} has handed to an executor. The transaction does not follow the task"
+                                + " to its thread, so that call commits independently, and survives a rollback. To include"
+                                + " it, wrap the task with CalledServices.handOff(). If it is meant to be independent,"
+                                + " submit it after the commit. This is logged once for each service",
+                        service,
+                        origin);
+            }
+        }
     }
 
     private void reportUnnamed(String service, Level level) {

@@ -174,6 +174,21 @@ final class OutgoingCalls {
         }
     }
 
+    /** Called at the end of each call that this process serves, and of the transaction. */
+    void warnOfSharedDatabases() {
+        for (ResourceName resource : participants.resourcesWrittenByOthers()) {
+            if (environment.warnings().isFirstOccurrence("shared database " + resource)) {
+                LOG.warn(
+                        "{}: another service has written in the same database as resource {}. Each has a connection of its"
+                                + " own, so they do not see each other's changes before the commit, and an UPDATE misses"
+                                + " a row that the other has inserted. If they use the same tables, let only one of them"
+                                + " do that work. This is logged once for each resource",
+                        transaction,
+                        resource);
+            }
+        }
+    }
+
     /**
      * Makes the commit wait for a check that may mark the transaction rollback-only. A rollback does not wait for it.
      */
@@ -186,6 +201,7 @@ final class OutgoingCalls {
      * coordinator then forgets who joined.
      */
     void awaitChecks(boolean commits) {
+        warnOfSharedDatabases();
         CompletableFuture<?> pending;
         synchronized (this) {
             pending = commits ? CompletableFuture.allOf(pendingJoinChecks, preCommitCheck) : pendingJoinChecks;

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.context.Participant;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -75,8 +76,9 @@ final class Participants {
      */
     List<Participant> all(Set<ResourceName> assumedWritten) {
         List<Participant> all = new ArrayList<>();
-        all.add(new Participant(
-                ownSession, identity.hashesForHeaders(Stream.concat(writtenResources(), assumedWritten.stream()))));
+        Set<Integer> own = new HashSet<>(identity.hashesForHeaders(Stream.concat(writtenResources(), assumedWritten.stream())));
+        identity.hashesOfDatabases(writtenBranches()).forEach(own::add);
+        all.add(new Participant(ownSession, own));
         synchronized (this) {
             writeHashesBySession.forEach((session, hashes) -> all.add(new Participant(session, hashes)));
         }
@@ -96,11 +98,26 @@ final class Participants {
         return writtenResources().findAny().isPresent();
     }
 
+    /** Returns the resources that this process uses, and in whose databases another one has written. */
+    synchronized List<ResourceName> resourcesWrittenByOthers() {
+        return branches.all().stream()
+                .filter(branch -> branch.branch() instanceof JdbcBranch)
+                .map(Enlistment::resource)
+                .filter(resource -> identity.hashesOfDatabase(resource).anyMatch(this::isWrittenByOther))
+                .toList();
+    }
+
+    private boolean isWrittenByOther(Integer hash) {
+        return writeHashesBySession.values().stream().anyMatch(written -> written.contains(hash));
+    }
+
     private Stream<ResourceName> writtenResources() {
-        return hasUnflushedChanges
-                ? identity.resources().stream()
-                : branches.all().stream()
-                        .filter(branch -> !branch.branch().looksReadOnly())
-                        .map(Enlistment::resource);
+        return hasUnflushedChanges ? identity.resources().stream() : writtenBranches();
+    }
+
+    private Stream<ResourceName> writtenBranches() {
+        return branches.all().stream()
+                .filter(branch -> !branch.branch().looksReadOnly())
+                .map(Enlistment::resource);
     }
 }

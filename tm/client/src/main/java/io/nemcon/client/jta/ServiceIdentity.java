@@ -23,6 +23,9 @@ final class ServiceIdentity {
     /** The most resources that are hashed. The instances of a service have the same resources, so a few are enough. */
     private static final int RESOURCES_MAX = 8;
 
+    /** Takes the place of a name in the hash of a database. */
+    private static final String ANY_SERVICE = "\n";
+
     private final String clientName;
     private final Sessions sessions;
     private volatile @Nullable String serviceName;
@@ -79,6 +82,17 @@ final class ServiceIdentity {
         return resources().stream()
                 .filter(resource -> other.written().contains(hashWithoutServiceName(resource)))
                 .findFirst();
+    }
+
+    /** Returns the hashes with which headers state a write in these databases, whatever the service is called. */
+    Stream<Integer> hashesOfDatabases(Stream<ResourceName> written) {
+        return written.distinct().limit(RESOURCES_MAX).flatMap(resource -> hashesOfDatabase(resource).limit(1));
+    }
+
+    /** Returns the hashes by which another process may know the resource's database, the most exact one first. */
+    Stream<Integer> hashesOfDatabase(ResourceName resource) {
+        return Stream.concat(sessions.placesOf(resource).stream(), Stream.of(resource.value()))
+                .map(database -> hash(ANY_SERVICE, database));
     }
 
     private Stream<Integer> hashesOf(ResourceName resource) {

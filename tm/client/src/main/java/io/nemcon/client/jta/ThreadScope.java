@@ -132,6 +132,9 @@ final class ThreadScope implements JoinedScope {
     private void runCleanupsAndDissociate() {
         try {
             listenerCleanups.forEach(Runnable::run);
+            if (call != null) {
+ transaction.outgoingCalls().warnOfSharedDatabases();
+}
         } catch (Throwable failed) {
             transaction.markForRollback(
                     new RollbackCause(Reason.APPLICATION, "the end of a call failed: " + failed, failed));
