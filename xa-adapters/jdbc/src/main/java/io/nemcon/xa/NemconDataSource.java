@@ -54,6 +54,18 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final ServerTimeouts timeouts;
     private final boolean transactionRequired;
 
+    private final Enlister.BranchFactory branches = new Enlister.BranchFactory() {
+        @Override
+        public Branch open(BranchId id, BranchContext context) throws SQLException {
+            return begin(id, context);
+        }
+
+        @Override
+        public int capacity() {
+            return pool.capacity();
+        }
+    };
+
     NemconDataSource(
             Enlister enlister,
             RecoveryRegistrar registrar,
@@ -119,7 +131,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     @Override
     public Connection getConnection() throws SQLException {
         ResourceInUse.onConnect(name);
-        Branch branch = enlister.enlist(name, this::begin);
+        Branch branch = enlister.enlist(name, branches);
         if (branch == null && transactionRequired) {
             throw new SQLException(
                     "resource " + name

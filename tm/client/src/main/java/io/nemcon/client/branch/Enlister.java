@@ -39,6 +39,14 @@ public interface Enlister {
     /** Opens a branch: takes a connection and starts the branch on it. */
     interface BranchFactory {
         Branch open(BranchId id, BranchContext context) throws SQLException;
+
+        /**
+         * Returns how many of this factory's branches can have a connection at a time, so that {@link #open} waits for
+         * one of them; 0 if that is not known. Must not block.
+         */
+        default int capacity() {
+            return 0;
+        }
     }
 
     /** The operations of a transaction that its branches may use. Thread-safe. */

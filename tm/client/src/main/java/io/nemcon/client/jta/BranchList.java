@@ -48,6 +48,12 @@ final class BranchList {
      */
     private boolean spansServices;
 
+    /** A branch that is being opened, which may wait for a pooled connection. */
+    record Opening(ResourceName resource, BranchFactory factory) {}
+
+    /** The latest attempt to open a branch while it lasts; otherwise null. */
+    private volatile @Nullable Opening opening;
+
     /** The last branch of each resource that has ended before the transaction. Guarded by this. */
     private Map<Long, Enlistment> endedEarlyByResourceHash = Map.of();
 
@@ -135,8 +141,17 @@ final class BranchList {
     private Enlistment openBranch(
             BranchId id, Object key, ResourceName resource, BranchFactory factory, BranchContext context)
             throws SQLException {
-        Branch branch = factory.open(id, context);
-        return new Enlistment(host, id.number(), resource, key, factory, branch, metrics);
+        opening = new Opening(resource, factory);
+        try {
+            return new Enlistment(host, id.number(), resource, key, factory, factory.open(id, context), metrics);
+        } finally {
+            opening = null;
+        }
+    }
+
+    @Nullable
+    Opening opening() {
+        return opening;
     }
 
     private String noMoreWorkMessage(String reason) {

@@ -315,6 +315,11 @@ final class Enlistment {
         return !released && branch instanceof WaitingBranch waiting ? waiting.serverConnection() : null;
     }
 
+    /** Whether the branch has a connection of this factory's pool. Never blocks. */
+    boolean hasConnectionOf(BranchFactory pool) {
+        return !released && factory.equals(pool);
+    }
+
     /** Whether a statement, or a prepare, commit or rollback, is running. Never blocks. */
     boolean isDatabaseCallRunning() {
         return completionStepRunning || (branch instanceof WaitingBranch waiting && waiting.isWorking());

@@ -343,8 +343,16 @@ public class NemconTransaction implements Transaction {
     /** Returns the branch of this resource, and opens it if there is none. */
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
-        Branch branch =
-                branches.enlist(resource, resource, false, factory, context).branch();
+        Branch branch;
+        try {
+            branch = branches.enlist(resource, resource, false, factory, context).branch();
+        } catch (SQLException refused) {
+            RollbackCause cause = lifecycle.rollbackCause();
+            if (cause != null && cause.reason() == Reason.DEADLOCK) {
+                context.requireActive(); // A victim that has waited for the pool gets the error on which it retries.
+            }
+            throw refused;
+        }
         terminator.checkLocksBeforeWork();
         TransactionControl current = control;
         if (current != null) {

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.internal.LockWaitSource;
 import io.nemcon.client.internal.WaitingBranch.ServerConnection;
 import io.nemcon.client.session.LockClaim;
@@ -75,11 +76,12 @@ final class TransactionWaits {
     }
 
     /**
-     * Whether the transaction waits for distributed locks, or runs a statement in a database whose lock waits can be
+     * Whether the transaction waits for distributed locks or a connection, or runs a statement in a database whose lock waits can be
      * queried.
      */
     boolean mayBeWaiting() {
         return awaitedLocks() != null
+ || parts.branches().opening() != null
                 || parts.branches().all().stream()
                         .anyMatch(branch -> branch.isDatabaseCallRunning() && branch.serverConnection() != null);
     }
@@ -87,6 +89,10 @@ final class TransactionWaits {
     private @Nullable LockClaim awaitedLocks() {
         LockClaim claim = lastLockRequest;
         return claim != null && claim.isWaiting() ? claim : null;
+    }
+
+    boolean hasConnectionOf(BranchFactory pool) {
+        return parts.branches().all().stream().anyMatch(branch -> branch.hasConnectionOf(pool));
     }
 
     Stream<ServerConnection> connections() {
@@ -98,9 +104,10 @@ final class TransactionWaits {
      *
      * @param cutoffNanos a time before the databases were queried. Waits that began later are left out
      * @param answers returns null for a database that did not respond
+     * @param poolHolders returns the transactions that have all connections of a pool; empty if they don't
      */
     WaitReport.Part buildReportEntry(
-            SessionId session, long cutoffNanos, Function<LockWaitSource, @Nullable ServerWaits> answers) {
+            SessionId session, long cutoffNanos, Function<LockWaitSource, @Nullable ServerWaits> answers, Function<BranchFactory, List<Gtrid>> poolHolders) {
         long nowNanos = parts.environment().host().nanoTime();
         long started = lastOperationStartNanos;
         boolean overdue = cutoffNanos - started >= 0;
@@ -116,6 +123,13 @@ final class TransactionWaits {
             List<LockHolder> blockers = server.finalBlockersOf(connection.id());
             if (overdue && branch.isDatabaseCallRunning() && !blockers.isEmpty()) {
                 waits.add(new WaitReport.RowWait(started, branch.resource(), toMillis(nowNanos - started), blockers));
+            }
+        }
+        BranchList.Opening opening = parts.branches().opening();
+        if (overdue && opening != null) {
+            List<Gtrid> holders = poolHolders.apply(opening.factory());
+            if (!holders.isEmpty() && !holders.contains(gtrid())) {
+                waits.add(new WaitReport.PoolWait(started, opening.resource(), holders));
             }
         }
         LockClaim awaited = awaitedLocks();

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.internal.LockWaitSource;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.deadlock.ServerWaits;
@@ -84,6 +85,8 @@ final class WaitReporter implements AutoCloseable {
     private long lastCutoffNanos;
     private long fastReportingUntilNanos;
     private long backoffUntilNanos;
+    private long noPoolWaitsUntilNanos;
+    private boolean reportedPoolWait;
     private boolean immediateReportRequested;
     private boolean coordinatorHasReport;
     private boolean reportInFlight;
@@ -104,6 +107,7 @@ final class WaitReporter implements AutoCloseable {
         this.lastQueryNanos = backoffUntilNanos - REPORT_INTERVAL_NANOS;
         this.lastCutoffNanos = backoffUntilNanos - REPORT_THRESHOLD_NANOS;
         this.fastReportingUntilNanos = backoffUntilNanos;
+        this.noPoolWaitsUntilNanos = backoffUntilNanos;
         sessions.onWaitsWanted(notice -> workers.schedule(() -> onCoordinatorNotice(notice, true), 0));
     }
 
@@ -172,9 +176,10 @@ final class WaitReporter implements AutoCloseable {
 
     private void sendReport(PendingReport report) {
         SessionId session = sessions.id();
+        Map<BranchFactory, List<Gtrid>> holders = new HashMap<>();
         List<WaitReport.Part> parts = report.transactions.stream()
                 .filter(TransactionWaits::isOpen)
-                .map(one -> one.buildReportEntry(session, report.cutoffNanos, report::queryResultOf))
+                .map(one -> one.buildReportEntry(session, report.cutoffNanos, report::queryResultOf, pool -> holders.computeIfAbsent(pool, this::holdersOfWholePool)))
                 .filter(part -> !part.waits().isEmpty() || requestedTransactions.containsKey(part.gtrid()))
                 .limit(WaitReport.PARTS_MAX)
                 .toList();
@@ -183,14 +188,33 @@ final class WaitReporter implements AutoCloseable {
         }
         coordinatorHasReport = !parts.isEmpty();
         reportInFlight = true;
+        reportedPoolWait = holders.values().stream().anyMatch(ofPool -> !ofPool.isEmpty());
         sessions.reportWaits(new WaitReport(session, report.detectionRound, parts))
                 .whenComplete((notice, failure) -> workers.schedule(() -> onReportResponse(notice, failure), 0));
+    }
+
+    /** Returns no holders if a connection is with somebody else, who may give it back. */
+    private List<Gtrid> holdersOfWholePool(BranchFactory pool) {
+        int capacity = pool.capacity();
+        if (capacity <= 0 || capacity > WaitReport.HOLDERS_MAX || host.nanoTime() - noPoolWaitsUntilNanos < 0) {
+            return List.of();
+        }
+        List<Gtrid> holders = new ArrayList<>();
+        forEachOpenTransaction.accept(one -> {
+            if (one.hasConnectionOf(pool)) {
+                holders.add(one.gtrid());
+            }
+        });
+        return holders.size() == capacity ? holders : List.of();
     }
 
     private void onReportResponse(@Nullable WaitNotice notice, @Nullable Throwable failure) {
         reportInFlight = false;
         if (notice != null) {
             onCoordinatorNotice(notice, false);
+        } else if (Sessions.isRefusal(failure) && reportedPoolWait) {
+            LOG.debug("the group does not detect deadlocks at connection pools", failure);
+            noPoolWaitsUntilNanos = host.nanoTime() + BACKOFF_AFTER_REFUSAL_NANOS;
         } else if (Sessions.isRefusal(failure)) {
             LOG.debug("the group does not detect deadlocks between databases", failure);
             coordinatorHasReport = false;

@@ -6,29 +6,38 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Transactions of which each waits for the next, and the last for the first. */
-record Cycle(List<Edge> edges) {
+/**
+ * Transactions of which each waits for the next, and the last for the first.
+ *
+ * @param support see {@link WaitEdges#supportOf}
+ */
+record Cycle(List<Edge> edges, List<Edge> support) {
 
     /** Transactions that a message names. */
     private static final int NAMED_MAX = 8;
 
     /** @param place where the waiter waits, such as "in database orders" */
-    record Edge(Entry waiter, long waitNumber, String place, Entry holder) {}
+    record Edge(Entry waiter, WaitReport.Wait cause, String place, Entry holder) {
+ boolean isForPool() {
+ return cause instanceof WaitReport.PoolWait;
+}
+}
 
     /** One wait, which stays the same from report to report. */
     record WaitId(Gtrid gtrid, long number) {}
 
     /** Returns what is equal for two findings of the same waits, at whichever of them the search began. */
     List<WaitId> id() {
-        return edges.stream()
-                .map(edge -> new WaitId(edge.waiter.gtrid(), edge.waitNumber))
-                .sorted(Comparator.comparing(WaitId::gtrid))
+        return Stream.concat(edges.stream(), support.stream())
+                .map(edge -> new WaitId(edge.waiter.gtrid(), edge.cause.number()))
+                .distinct()
+                .sorted(Comparator.comparing(WaitId::gtrid).thenComparingLong(WaitId::number))
                 .toList();
     }
 
     /** Returns the reports that it is made of. */
     Stream<Entry> entries() {
-        return edges.stream().flatMap(edge -> Stream.of(edge.waiter, edge.holder));
+        return Stream.concat(edges.stream(), support.stream()).flatMap(edge -> Stream.of(edge.waiter, edge.holder));
     }
 
     /** Describes the cycle to the transaction that waits at this edge. */

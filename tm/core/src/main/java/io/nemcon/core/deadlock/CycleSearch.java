@@ -21,14 +21,12 @@ final class CycleSearch {
     /** @param via the edge that led to this transaction; null for the first one */
     private record Step(Gtrid gtrid, @Nullable Edge via, Iterator<Edge> rest) {}
 
-    private final ReportedWaits reported;
-    private final WaitFacts facts;
+    private final WaitEdges graph;
     private final Set<Gtrid> done;
 
     /** @param victims transactions that are being rolled back, and so wait for nobody */
-    CycleSearch(ReportedWaits reported, WaitFacts facts, Collection<Gtrid> victims) {
-        this.reported = reported;
-        this.facts = facts;
+    CycleSearch(WaitEdges graph, Collection<Gtrid> victims) {
+        this.graph = graph;
         this.done = new HashSet<>(victims);
     }
 
@@ -62,7 +60,7 @@ final class CycleSearch {
 
     private void enter(Gtrid gtrid, @Nullable Edge via, List<Step> path, Map<Gtrid, Integer> depths) {
         depths.put(gtrid, path.size());
-        path.add(new Step(gtrid, via, edgesOf(gtrid).iterator()));
+        path.add(new Step(gtrid, via, graph.from(gtrid).iterator()));
     }
 
     private Cycle close(List<Step> steps, Edge closing) {
@@ -70,25 +68,6 @@ final class CycleSearch {
         steps.forEach(step -> done.add(step.gtrid));
         steps.stream().skip(1).forEach(step -> edges.add(requireNonNull(step.via)));
         edges.add(closing);
-        return new Cycle(edges);
-    }
-
-    private List<Edge> edgesOf(Gtrid gtrid) {
-        List<Edge> edges = new ArrayList<>();
-        for (Entry waiter : reported.of(gtrid)) {
-            for (WaitReport.Wait wait : waiter.part().waits()) {
-                if (wait instanceof WaitReport.RowWait row) {
-                    row.blockers().forEach(holder -> add(edges, waiter, wait, "in database " + row.resource(), holder));
-                } else {
-                    facts.blockersOf(new LockHolder.Claim(waiter.session(), wait.number()))
-                            .forEach(one -> add(edges, waiter, wait, "at lock " + one.lock(), one.holder()));
-                }
-            }
-        }
-        return edges;
-    }
-
-    private void add(List<Edge> edges, Entry waiter, WaitReport.Wait wait, String place, LockHolder holder) {
-        reported.of(holder).forEach(held -> edges.add(new Edge(waiter, wait.number(), place, held)));
+        return new Cycle(edges, graph.supportOf(edges));
     }
 }

@@ -65,6 +65,7 @@ final class ReportedWaits {
         int size = 1 + part.holds().size();
         for (WaitReport.Wait wait : part.waits()) {
             size += wait instanceof WaitReport.RowWait row ? 1 + row.blockers().size() : 1;
+            size += wait instanceof WaitReport.PoolWait pool ? pool.holders().size() : 0;
         }
         return size;
     }

@@ -18,6 +18,10 @@ public final class WaitCodec {
     private static final int TRANSACTION = 2;
     private static final int CLAIM = 3;
 
+    private static final int LOCK_WAIT = 0;
+    private static final int ROW_WAIT = 1;
+    private static final int POOL_WAIT = 2;
+
     /** Limit of a reported time, so that sums of times don't overflow. */
     private static final long MILLIS_MAX = 1L << 40;
 
@@ -54,22 +58,31 @@ public final class WaitCodec {
     }
 
     private static void write(ByteWriter out, WaitReport.Wait wait) {
-        out.writeLong(wait.number()).writeBoolean(wait instanceof WaitReport.RowWait);
+        out.writeLong(wait.number());
         if (wait instanceof WaitReport.RowWait row) {
-            out.writeString(row.resource().value()).writeVar(row.waitedMs());
+            out.writeByte(ROW_WAIT).writeString(row.resource().value()).writeVar(row.waitedMs());
             writeList(out, row.blockers(), holder -> write(out, holder));
+        } else if (wait instanceof WaitReport.PoolWait pool) {
+            out.writeByte(POOL_WAIT).writeString(pool.resource().value());
+            writeList(out, pool.holders(), gtrid -> gtrid.writeTo(out));
+        } else {
+            out.writeByte(LOCK_WAIT);
         }
     }
 
     private static WaitReport.Wait readWait(ByteReader in) {
         long number = in.readLong();
-        return in.readBoolean()
-                ? new WaitReport.RowWait(
+        int tag = in.readByte();
+        return switch (tag) {
+            case LOCK_WAIT -> new WaitReport.LockWait(number);
+            case ROW_WAIT -> new WaitReport.RowWait(
                         number,
                         new ResourceName(in.readString()),
                         readMillis(in),
-                        readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder))
-                : new WaitReport.LockWait(number);
+                        readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder));
+            case POOL_WAIT -> new WaitReport.PoolWait(number, new ResourceName(in.readString()), readList(in, WaitReport.HOLDERS_MAX, Gtrid::readFrom));
+            default -> throw new MalformedBytesException("tag " + tag + " is not a known kind of wait");
+        };
     }
 
     public static byte[] encode(WaitNotice notice) {

@@ -67,7 +67,8 @@ public final class WaitGraph {
         Map<SessionId, Set<Gtrid>> asked = new LinkedHashMap<>();
         Set<SessionId> inCycle = new HashSet<>();
         List<Victim> victims = new ArrayList<>();
-        CycleSearch search = new CycleSearch(reported, facts, chosen.keySet());
+        WaitEdges edges = new WaitEdges(reported, facts, chosen.keySet());
+        CycleSearch search = new CycleSearch(edges, chosen.keySet());
         for (Entry entry : entries) {
             askOtherProcesses(entry, asked);
             Cycle cycle = search.from(entry.gtrid());
@@ -80,6 +81,7 @@ public final class WaitGraph {
                 Victim victim = new Victim(loser.waiter().gtrid(), cycle.describe(loser, facts));
                 chosen.put(victim.gtrid(), new Chosen(victim, nowMs));
                 victims.add(victim);
+                edges.onVictimChosen();
                 facts.sessionsOf(victim.gtrid()).forEach(session -> ask(asked, session, victim.gtrid()));
             }
         }

@@ -18,6 +18,9 @@ public record WaitReport(SessionId session, long round, List<Part> parts) {
     /** Blockers of one wait, and connections and locks of one transaction, that the detection of deadlocks sees. */
     public static final int ITEMS_MAX = 64;
 
+    /** Connections of the largest pool whose waits the detection of deadlocks sees. */
+    public static final int HOLDERS_MAX = 64;
+
     public WaitReport {
         parts = List.copyOf(parts);
     }
@@ -49,6 +52,20 @@ public record WaitReport(SessionId session, long round, List<Part> parts) {
             implements Wait {
         public RowWait {
             blockers = List.copyOf(blockers);
+        }
+    }
+
+    /**
+     * A wait for a pooled connection, which ends when any of the holders does. An older leader refuses a report with it.
+     *
+     * @param holders the transactions that have all connections of the pool
+     */
+    public record PoolWait(long number, ResourceName resource, List<Gtrid> holders) implements Wait {
+        public PoolWait {
+            holders = List.copyOf(holders);
+            if (holders.isEmpty() || holders.size() > HOLDERS_MAX) {
+                throw new IllegalArgumentException("a pool must have 1 to " + HOLDERS_MAX + " holders");
+            }
         }
     }
 

@@ -61,6 +61,31 @@ class WaitGraphTest {
         return victims;
     }
 
+    private static Part atPool(Gtrid gtrid, long wait, Gtrid... holders) {
+        WaitReport.Wait pool = new WaitReport.PoolWait(wait, new ResourceName("stock"), List.of(holders));
+        return new Part(gtrid, gtrid.equals(OLD) ? 5_000 : 2_000, false, List.of(), List.of(pool));
+    }
+
+    @Test
+    void aWaitForAPoolIsADeadlockOnlyIfEveryHolderWaitsForEver() {
+        Gtrid third = new Gtrid(new GroupId(7), 1, SERVICE, 1);
+        Part ofShop = atPool(OLD, 1, YOUNG, third);
+        Part ofBilling = atPool(YOUNG, 1, OLD);
+        assertThat(reportThreeTimes(ofShop, ofBilling)).as("while one holder works").isEmpty();
+
+        List<Victim> victims = new ArrayList<>();
+        for (int wait = 1; wait <= 5; wait++) {
+            victims.addAll(report(SERVICE, atPool(third, wait, OLD)).victims());
+            victims.addAll(report(SHOP, ofShop).victims());
+            victims.addAll(report(BILLING, ofBilling).victims());
+        }
+        assertThat(victims).as("while each report shows another wait of that holder").isEmpty();
+
+        victims.addAll(report(SERVICE, atPool(third, 5, OLD)).victims());
+        victims.addAll(reportThreeTimes(ofShop, ofBilling));
+        assertThat(victims).singleElement().extracting(Victim::why).asString().contains("connection pool of stock");
+    }
+
     @Test
     void theYoungestOfACycleIsChosenOnceAndToldWhomItWaitedFor() {
         List<Victim> victims = reportThreeTimes(waiting(OLD, 1, "stock", 2, 1), waiting(YOUNG, 2, "orders", 1, 1));

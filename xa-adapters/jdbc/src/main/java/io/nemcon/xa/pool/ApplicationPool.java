@@ -45,6 +45,11 @@ public final class ApplicationPool implements ConnectionPool {
     }
 
     @Override
+    public int capacity() {
+ return lender.capacity();
+}
+
+    @Override
     public Connection borrow() throws SQLException {
         if (closed) {
             throw new SQLException("the data source of resource " + name + " is closed");

@@ -101,6 +101,13 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
         return Objects.requireNonNull(reservations.get(purpose));
     }
 
+    /** Returns how many connections are left for the application's work; 0 for another pool than HikariCP. */
+    int capacity() {
+        return source instanceof HikariDataSource hikari
+                ? hikari.getMaximumPoolSize() - (int) reservations.values().stream().filter(Reservation::keepsConnection).count()
+                : 0;
+    }
+
     /** Borrows a connection for the application's work. */
     LentConnection borrow() throws SQLException {
         return lent(takeForWork());

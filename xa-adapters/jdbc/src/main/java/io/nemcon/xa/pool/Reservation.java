@@ -63,6 +63,10 @@ final class Reservation {
         giveBackIfFree();
     }
 
+    synchronized boolean keepsConnection() {
+ return kept && connection != null;
+}
+
     /** Whether the connection that is to be kept has to be replaced. */
     boolean isVacant() {
         return vacant;

@@ -30,6 +30,11 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
     }
 
     @Override
+    public int capacity() {
+ return pool.getMaximumPoolSize();
+}
+
+    @Override
     public Connection borrow() throws SQLException {
         try {
             return pool instanceof Connecting.Opening<?> forNemcon ? forNemcon.open() : pool.getConnection();
