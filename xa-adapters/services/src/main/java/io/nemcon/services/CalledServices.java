@@ -1,6 +1,5 @@
 package io.nemcon.services;
 
-import java.util.concurrent.Callable;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.ServiceCall;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -190,7 +190,9 @@ public final class CalledServices {
     private @Nullable Transaction activeOrigin() {
         Source source = source();
         try {
-            return source != null && source.transaction().getStatus() == Status.STATUS_ACTIVE ? source.transaction() : null;
+            return source != null && source.transaction().getStatus() == Status.STATUS_ACTIVE
+                    ? source.transaction()
+                    : null;
         } catch (SystemException broken) {
             throw new IllegalStateException("the status of the thread's transaction could not be determined", broken);
         }
@@ -204,7 +206,10 @@ public final class CalledServices {
 
     private void reportCallOfTask(@Nullable Transaction origin, String... names) {
         for (String service : names) {
-            if (origin != null && isNamed(service) && reportedFromTasks.size() < REPORTED_MAX && reportedFromTasks.add(service)) {
+            if (origin != null
+                    && isNamed(service)
+                    && reportedFromTasks.size() < REPORTED_MAX
+                    && reportedFromTasks.add(service)) {
                 LOG.warn(
                         "{} is called by a task that {} has handed to an executor. The transaction does not follow the task"
                                 + " to its thread, so that call commits independently, and survives a rollback. To include"

@@ -1,8 +1,5 @@
 package io.nemcon.client.jta;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.metrics.TransactionMetrics;
@@ -13,7 +10,9 @@ import io.nemcon.node.host.Host;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

@@ -39,8 +39,8 @@ final class BranchNumbers {
     }
 
     int remaining() {
- return endExclusive - nextNumber;
-}
+        return endExclusive - nextNumber;
+    }
 
     boolean isExhausted() {
         return remaining() <= 0;

@@ -1,8 +1,8 @@
 package io.nemcon.client.jta;
 
-import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.internal.WaitingBranch;
@@ -57,7 +57,14 @@ final class Enlistment {
 
     private volatile boolean completionStepRunning;
 
-    Enlistment(Host host, int number, ResourceName resource, Object key, BranchFactory factory, Branch branch, TransactionMetrics metrics) {
+    Enlistment(
+            Host host,
+            int number,
+            ResourceName resource,
+            Object key,
+            BranchFactory factory,
+            Branch branch,
+            TransactionMetrics metrics) {
         this.callLock = new HostLock(host);
         this.cancelLock = new HostLock(host);
         this.number = number;
@@ -85,8 +92,8 @@ final class Enlistment {
     }
 
     BranchFactory factory() {
- return factory;
-}
+        return factory;
+    }
 
     ResourceName resource() {
         return resource;

@@ -1,6 +1,5 @@
 package io.nemcon.client.jta;
 
-import io.nemcon.node.host.HostLock;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
@@ -13,6 +12,7 @@ import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.node.host.HostLock;
 import jakarta.transaction.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;

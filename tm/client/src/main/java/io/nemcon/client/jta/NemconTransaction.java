@@ -1,7 +1,5 @@
 package io.nemcon.client.jta;
 
-import java.util.function.BooleanSupplier;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -12,6 +10,7 @@ import io.nemcon.client.lock.LockException;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Told;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -31,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -345,7 +345,8 @@ public class NemconTransaction implements Transaction {
         context.requireActive();
         Branch branch;
         try {
-            branch = branches.enlist(resource, resource, false, factory, context).branch();
+            branch =
+                    branches.enlist(resource, resource, false, factory, context).branch();
         } catch (SQLException refused) {
             RollbackCause cause = lifecycle.rollbackCause();
             if (cause != null && cause.reason() == Reason.DEADLOCK) {
@@ -573,8 +574,8 @@ public class NemconTransaction implements Transaction {
 
         @Override
         public void onPossibleWrite(boolean writes) {
- NemconTransaction.this.onPossibleWrite(writes);
-}
+            NemconTransaction.this.onPossibleWrite(writes);
+        }
 
         @Override
         public int requiredIsolation() {

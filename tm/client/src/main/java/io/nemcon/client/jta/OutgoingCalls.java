@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
@@ -276,9 +277,9 @@ final class OutgoingCalls {
 
         @Override
         public void succeededWithoutReceipt(String service, boolean mustJoin) {
- if (mustJoin) {
- transaction.onPossibleWrite(true);
-}
+            if (mustJoin) {
+                transaction.onPossibleWrite(true);
+            }
             checkServiceJoined(
                     service, mustJoin && !environment.inMemoryLedger()); // Tests call stubs, which cannot join.
         }

@@ -76,7 +76,8 @@ final class Participants {
      */
     List<Participant> all(Set<ResourceName> assumedWritten) {
         List<Participant> all = new ArrayList<>();
-        Set<Integer> own = new HashSet<>(identity.hashesForHeaders(Stream.concat(writtenResources(), assumedWritten.stream())));
+        Set<Integer> own =
+                new HashSet<>(identity.hashesForHeaders(Stream.concat(writtenResources(), assumedWritten.stream())));
         identity.hashesOfDatabases(writtenBranches()).forEach(own::add);
         all.add(new Participant(ownSession, own));
         synchronized (this) {

@@ -86,7 +86,8 @@ final class ServiceIdentity {
 
     /** Returns the hashes with which headers state a write in these databases, whatever the service is called. */
     Stream<Integer> hashesOfDatabases(Stream<ResourceName> written) {
-        return written.distinct().limit(RESOURCES_MAX).flatMap(resource -> hashesOfDatabase(resource).limit(1));
+        return written.distinct().limit(RESOURCES_MAX).flatMap(resource -> hashesOfDatabase(resource)
+                .limit(1));
     }
 
     /** Returns the hashes by which another process may know the resource's database, the most exact one first. */

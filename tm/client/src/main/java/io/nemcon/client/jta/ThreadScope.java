@@ -133,8 +133,8 @@ final class ThreadScope implements JoinedScope {
         try {
             listenerCleanups.forEach(Runnable::run);
             if (call != null) {
- transaction.outgoingCalls().warnOfSharedDatabases();
-}
+                transaction.outgoingCalls().warnOfSharedDatabases();
+            }
         } catch (Throwable failed) {
             transaction.markForRollback(
                     new RollbackCause(Reason.APPLICATION, "the end of a call failed: " + failed, failed));

@@ -1,7 +1,5 @@
 package io.nemcon.client.jta;
 
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.JdbcBranch;
@@ -16,7 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -81,7 +81,7 @@ final class TransactionWaits {
      */
     boolean mayBeWaiting() {
         return awaitedLocks() != null
- || parts.branches().opening() != null
+                || parts.branches().opening() != null
                 || parts.branches().all().stream()
                         .anyMatch(branch -> branch.isDatabaseCallRunning() && branch.serverConnection() != null);
     }
@@ -107,7 +107,10 @@ final class TransactionWaits {
      * @param poolHolders returns the transactions that have all connections of a pool; empty if they don't
      */
     WaitReport.Part buildReportEntry(
-            SessionId session, long cutoffNanos, Function<LockWaitSource, @Nullable ServerWaits> answers, Function<BranchFactory, List<Gtrid>> poolHolders) {
+            SessionId session,
+            long cutoffNanos,
+            Function<LockWaitSource, @Nullable ServerWaits> answers,
+            Function<BranchFactory, List<Gtrid>> poolHolders) {
         long nowNanos = parts.environment().host().nanoTime();
         long started = lastOperationStartNanos;
         boolean overdue = cutoffNanos - started >= 0;

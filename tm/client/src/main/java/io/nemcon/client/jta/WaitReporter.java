@@ -179,7 +179,11 @@ final class WaitReporter implements AutoCloseable {
         Map<BranchFactory, List<Gtrid>> holders = new HashMap<>();
         List<WaitReport.Part> parts = report.transactions.stream()
                 .filter(TransactionWaits::isOpen)
-                .map(one -> one.buildReportEntry(session, report.cutoffNanos, report::queryResultOf, pool -> holders.computeIfAbsent(pool, this::holdersOfWholePool)))
+                .map(one -> one.buildReportEntry(
+                        session,
+                        report.cutoffNanos,
+                        report::queryResultOf,
+                        pool -> holders.computeIfAbsent(pool, this::holdersOfWholePool)))
                 .filter(part -> !part.waits().isEmpty() || requestedTransactions.containsKey(part.gtrid()))
                 .limit(WaitReport.PARTS_MAX)
                 .toList();

@@ -29,6 +29,7 @@ final class WriteCounts {
         long writesBefore = writes.get();
         long queriesBefore = unclearQueries.get();
         return () -> writes.get() > writesBefore
-                || (unclearQueries.get() > queriesBefore && branches.all().stream().anyMatch(Enlistment::hasWritten));
+                || (unclearQueries.get() > queriesBefore
+                        && branches.all().stream().anyMatch(Enlistment::hasWritten));
     }
 }

@@ -18,10 +18,10 @@ record Cycle(List<Edge> edges, List<Edge> support) {
 
     /** @param place where the waiter waits, such as "in database orders" */
     record Edge(Entry waiter, WaitReport.Wait cause, String place, Entry holder) {
- boolean isForPool() {
- return cause instanceof WaitReport.PoolWait;
-}
-}
+        boolean isForPool() {
+            return cause instanceof WaitReport.PoolWait;
+        }
+    }
 
     /** One wait, which stays the same from report to report. */
     record WaitId(Gtrid gtrid, long number) {}

@@ -3,7 +3,6 @@ package io.nemcon.core.deadlock;
 import static java.util.Objects.requireNonNull;
 
 import io.nemcon.core.deadlock.Cycle.Edge;
-import io.nemcon.core.deadlock.ReportedWaits.Entry;
 import io.nemcon.core.id.Gtrid;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -75,12 +75,17 @@ public final class WaitCodec {
         int tag = in.readByte();
         return switch (tag) {
             case LOCK_WAIT -> new WaitReport.LockWait(number);
-            case ROW_WAIT -> new WaitReport.RowWait(
+            case ROW_WAIT ->
+                new WaitReport.RowWait(
                         number,
                         new ResourceName(in.readString()),
                         readMillis(in),
                         readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder));
-            case POOL_WAIT -> new WaitReport.PoolWait(number, new ResourceName(in.readString()), readList(in, WaitReport.HOLDERS_MAX, Gtrid::readFrom));
+            case POOL_WAIT ->
+                new WaitReport.PoolWait(
+                        number,
+                        new ResourceName(in.readString()),
+                        readList(in, WaitReport.HOLDERS_MAX, Gtrid::readFrom));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known kind of wait");
         };
     }

@@ -79,7 +79,10 @@ final class WaitEdges {
             return known;
         }
         Set<Gtrid> left = new LinkedHashSet<>();
-        reported.all().map(Entry::gtrid).filter(gtrid -> !victims.contains(gtrid)).forEach(left::add);
+        reported.all()
+                .map(Entry::gtrid)
+                .filter(gtrid -> !victims.contains(gtrid))
+                .forEach(left::add);
         boolean changed = true;
         while (changed) {
             changed = false;
@@ -99,7 +102,8 @@ final class WaitEdges {
             for (WaitReport.Wait wait : waiter.part().waits()) {
                 if (wait instanceof WaitReport.PoolWait pool
                         ? others.containsAll(pool.holders())
-                        : of(waiter, wait).stream().anyMatch(edge -> others.contains(edge.holder().gtrid()))) {
+                        : of(waiter, wait).stream()
+                                .anyMatch(edge -> others.contains(edge.holder().gtrid()))) {
                     return true;
                 }
             }

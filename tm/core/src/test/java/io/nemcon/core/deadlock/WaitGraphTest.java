@@ -71,7 +71,9 @@ class WaitGraphTest {
         Gtrid third = new Gtrid(new GroupId(7), 1, SERVICE, 1);
         Part ofShop = atPool(OLD, 1, YOUNG, third);
         Part ofBilling = atPool(YOUNG, 1, OLD);
-        assertThat(reportThreeTimes(ofShop, ofBilling)).as("while one holder works").isEmpty();
+        assertThat(reportThreeTimes(ofShop, ofBilling))
+                .as("while one holder works")
+                .isEmpty();
 
         List<Victim> victims = new ArrayList<>();
         for (int wait = 1; wait <= 5; wait++) {
@@ -79,7 +81,9 @@ class WaitGraphTest {
             victims.addAll(report(SHOP, ofShop).victims());
             victims.addAll(report(BILLING, ofBilling).victims());
         }
-        assertThat(victims).as("while each report shows another wait of that holder").isEmpty();
+        assertThat(victims)
+                .as("while each report shows another wait of that holder")
+                .isEmpty();
 
         victims.addAll(report(SERVICE, atPool(third, 5, OLD)).victims());
         victims.addAll(reportThreeTimes(ofShop, ofBilling));

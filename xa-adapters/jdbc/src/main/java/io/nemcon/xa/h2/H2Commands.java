@@ -122,13 +122,13 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
 
     @Override
     public boolean canEndEarly() {
- return true;
-}
+        return true;
+    }
 
     @Override
     public boolean hasWritten() throws SQLException {
- return connection.hasWritten();
-}
+        return connection.hasWritten();
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

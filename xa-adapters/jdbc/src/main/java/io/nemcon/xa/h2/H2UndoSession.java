@@ -45,8 +45,8 @@ final class H2UndoSession implements UndoSession {
 
     @Override
     public boolean hasWritten() throws SQLException {
- return connection.hasWritten();
-}
+        return connection.hasWritten();
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

@@ -217,14 +217,14 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     public void abort(Executor executor) throws SQLException {
         closed = true;
         if (!gate.hasEndedEarly()) { // Otherwise somebody else has the connection.
- target.abort(executor);
-}
+            target.abort(executor);
+        }
     }
 
     @Override
     public DatabaseMetaData getMetaData() throws SQLException {
         DatabaseMetaData metaData = delegate().getMetaData();
- gate.keepConnection();
+        gate.keepConnection();
         return HandleProxies.metaData(this, metaData);
     }
 

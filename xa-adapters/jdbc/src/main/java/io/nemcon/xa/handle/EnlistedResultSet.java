@@ -1,8 +1,8 @@
 package io.nemcon.xa.handle;
 
-import java.sql.NClob;
-import java.sql.Clob;
 import java.sql.Blob;
+import java.sql.Clob;
+import java.sql.NClob;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

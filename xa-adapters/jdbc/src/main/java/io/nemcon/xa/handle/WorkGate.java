@@ -1,12 +1,11 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.client.branch.BranchSettings;
-import io.nemcon.client.branch.JdbcBranch;
-import io.nemcon.core.protocol.Vote;
-import java.util.function.Supplier;
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.core.protocol.Vote;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

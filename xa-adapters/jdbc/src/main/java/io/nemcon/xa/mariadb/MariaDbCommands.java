@@ -86,8 +86,8 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public boolean canEndEarly() {
- return true;
-}
+        return true;
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

@@ -105,8 +105,8 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public boolean canEndEarly() {
- return true;
-}
+        return true;
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

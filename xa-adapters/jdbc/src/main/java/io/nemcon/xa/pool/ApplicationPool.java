@@ -46,8 +46,8 @@ public final class ApplicationPool implements ConnectionPool {
 
     @Override
     public int capacity() {
- return lender.capacity();
-}
+        return lender.capacity();
+    }
 
     @Override
     public Connection borrow() throws SQLException {

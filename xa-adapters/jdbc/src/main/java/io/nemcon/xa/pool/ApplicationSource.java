@@ -104,7 +104,10 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
     /** Returns how many connections are left for the application's work; 0 for another pool than HikariCP. */
     int capacity() {
         return source instanceof HikariDataSource hikari
-                ? hikari.getMaximumPoolSize() - (int) reservations.values().stream().filter(Reservation::keepsConnection).count()
+                ? hikari.getMaximumPoolSize()
+                        - (int) reservations.values().stream()
+                                .filter(Reservation::keepsConnection)
+                                .count()
                 : 0;
     }
 

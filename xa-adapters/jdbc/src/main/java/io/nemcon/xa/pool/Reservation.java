@@ -64,8 +64,8 @@ final class Reservation {
     }
 
     synchronized boolean keepsConnection() {
- return kept && connection != null;
-}
+        return kept && connection != null;
+    }
 
     /** Whether the connection that is to be kept has to be replaced. */
     boolean isVacant() {

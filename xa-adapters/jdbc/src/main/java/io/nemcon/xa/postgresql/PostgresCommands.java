@@ -154,13 +154,13 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
 
     @Override
     public boolean canEndEarly() {
- return true;
-}
+        return true;
+    }
 
     @Override
     public boolean hasWritten() throws SQLException {
- return work.any() && session.xidIfAssigned() != null;
-}
+        return work.any() && session.xidIfAssigned() != null;
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

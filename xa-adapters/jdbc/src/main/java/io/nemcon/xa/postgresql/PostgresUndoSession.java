@@ -89,8 +89,8 @@ final class PostgresUndoSession implements UndoSession {
 
     @Override
     public boolean hasWritten() throws SQLException {
- return work.any() && session.xidIfAssigned() != null;
-}
+        return work.any() && session.xidIfAssigned() != null;
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

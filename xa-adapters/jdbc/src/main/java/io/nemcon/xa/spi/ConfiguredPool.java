@@ -31,8 +31,8 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
 
     @Override
     public int capacity() {
- return pool.getMaximumPoolSize();
-}
+        return pool.getMaximumPoolSize();
+    }
 
     @Override
     public Connection borrow() throws SQLException {

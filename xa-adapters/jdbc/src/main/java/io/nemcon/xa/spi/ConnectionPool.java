@@ -26,8 +26,8 @@ public interface ConnectionPool {
 
     /** Returns exactly how many connections branches can have at a time; 0 if that is not known. Must not block. */
     default int capacity() {
- return 0;
-}
+        return 0;
+    }
 
     /** Takes a connection for the adapter's own statements. Closing it gives it back. */
     Connection borrow() throws SQLException;

@@ -115,7 +115,9 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
 
     @Override
     public boolean endIfIdle() {
-        return database.canEndEarly() && looksReadOnly() && gate.endIfIdle(() -> endReadOnly().vote());
+        return database.canEndEarly()
+                && looksReadOnly()
+                && gate.endIfIdle(() -> endReadOnly().vote());
     }
 
     @Override

@@ -91,13 +91,13 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
 
     @Override
     public boolean canEndEarly() {
- return true;
-}
+        return true;
+    }
 
     @Override
     public boolean hasWritten() throws SQLException {
- return session.hasWritten();
-}
+        return session.hasWritten();
+    }
 
     @Override
     public boolean endIfReadOnly() throws SQLException {

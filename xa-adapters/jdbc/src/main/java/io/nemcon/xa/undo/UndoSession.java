@@ -63,8 +63,8 @@ public interface UndoSession {
 
     /** See {@link io.nemcon.xa.engine.LocalTransaction#hasWritten}. */
     default boolean hasWritten() throws SQLException {
- return observedWork().mayHaveWritten();
-}
+        return observedWork().mayHaveWritten();
+    }
 
     /**
      * Writes the branch's row to the undo log and commits the local transaction, in one round trip.

@@ -1,6 +1,5 @@
 package io.nemcon.services.grpc;
 
-import io.nemcon.client.context.ServiceCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -10,6 +9,7 @@ import io.grpc.Status;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.internal.Refusals;
@@ -77,7 +77,7 @@ public final class JoiningGrpcCalls implements ServerInterceptor {
                     scope = joined.join(
                             header,
                             number,
-participants,
+                            participants,
                             call.getMethodDescriptor().getFullMethodName());
                 } catch (JoinRefusedException refused) {
                     refuse(

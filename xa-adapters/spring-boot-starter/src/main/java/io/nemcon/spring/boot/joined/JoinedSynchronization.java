@@ -1,7 +1,6 @@
 package io.nemcon.spring.boot.joined;
 
 import io.nemcon.client.jta.TransactionControl;
-import org.springframework.transaction.TransactionDefinition;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
@@ -13,6 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -77,8 +77,8 @@ public final class JoinedSynchronization {
         return () -> {
             try {
                 if (!completing) {
-forgetMethod();
- closeEntityManagers(true);
+                    forgetMethod();
+                    closeEntityManagers(true);
                 }
             } finally {
                 unbind.run();
@@ -115,8 +115,8 @@ forgetMethod();
     /** Without the caller's transaction, the method would begin one of its own, so it gets its isolation level. */
     void beginMethod(DefaultTransactionStatus method, TransactionDefinition definition) {
         forgetMethod();
- lastMethod = definition;
- int isolation = definition.getIsolationLevel();
+        lastMethod = definition;
+        int isolation = definition.getIsolationLevel();
         outermostMethod = method;
         olderThanMethod = TransactionSynchronizationManager.getSynchronizations();
         if (isolation != TransactionDefinition.ISOLATION_DEFAULT) {
@@ -152,8 +152,8 @@ forgetMethod();
     }
 
     void endMethod(boolean succeeded) {
-forgetMethod();
- closeEntityManagers(succeeded);
+        forgetMethod();
+        closeEntityManagers(succeeded);
     }
 
     /** Closes the entity managers that Spring has opened so far, and resets that of open-in-view. */

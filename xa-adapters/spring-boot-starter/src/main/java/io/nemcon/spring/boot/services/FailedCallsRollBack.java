@@ -45,8 +45,7 @@ record FailedCallsRollBack(Nemcon nemcon) implements Filter {
         int status = answer.getStatus();
         Throwable handled = handledException(request);
         if (status >= HttpServletResponse.SC_INTERNAL_SERVER_ERROR) {
-            transaction.setRollbackOnly(
-                    describe(http, status) + (handled == null ? "" : ": " + handled), handled);
+            transaction.setRollbackOnly(describe(http, status) + (handled == null ? "" : ": " + handled), handled);
         } else if (status < HttpServletResponse.SC_BAD_REQUEST
                 && handled != null
                 && !keepsWork(handled)

@@ -1,10 +1,10 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.servlet.UnlistedHeaders;
 import io.nemcon.client.Nemcon;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
+import io.nemcon.servlet.UnlistedHeaders;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.joined.ReadingEntityManagers;
 import io.nemcon.spring.boot.joined.SynchronizationOpener;
