@@ -88,6 +88,19 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <!-- HostedClient, which opens clients as no application can. Tests, simulation and torture share its source. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>hosted-client</id>
+            <phase>generate-sources</phase>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../../tm/client/src/hosted/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
     </plugins>
   </build>

@@ -1,12 +1,12 @@
 package io.nemcon.client.jta;
 
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.internal.ServiceCallGuard;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Outcome;

@@ -1,0 +1,238 @@
+package io.nemcon.xa.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.client.HostedClient;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.node.LedgerNodeConfig;
+import io.nemcon.node.host.Host;
+import io.nemcon.node.log.local.LocalLog;
+import io.nemcon.node.log.local.LocalLogConfig;
+import io.nemcon.xa.NemconDataSource;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a service with a pool of one connection holds between the calls of its callers' transactions. */
+@ParameterizedClass
+@EnumSource(
+        value = DatabaseAndMode.class,
+        mode = EnumSource.Mode.MATCH_ALL,
+        names = "(POSTGRES|MYSQL|MARIADB|H2)_(TWO_PHASE|UNDO)")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CalledServiceIT {
+
+    private static final String READ = "select balance from account where id = 1";
+    private static final String WRITE = "update account set balance = balance + 1 where id = 1";
+
+    @Parameter
+    private DatabaseAndMode combination;
+
+    private final List<Transaction> open = new ArrayList<>();
+    private ConformanceDatabase database;
+    private LedgerNode node;
+    private Nemcon caller;
+    private Nemcon service;
+    private NemconDataSource source;
+
+    /** A transaction of the caller, which no thread has. */
+    private record Order(Transaction transaction, TransactionContext context) {}
+
+    @BeforeParameterizedClassInvocation(injectArguments = false)
+    void start(@TempDir Path folder) throws Exception {
+        database = combination.newDatabase(folder);
+        database.reset();
+        try (Connection connection = database.connect()) {
+            ContractCase.createAccounts(connection);
+        }
+        database.installModeSchema();
+        node = new LedgerNode(
+                Host.real(),
+                LedgerNodeConfig.forGroup(),
+                new LocalLog(LocalLogConfig.of(folder.resolve("node"))),
+                cause -> {});
+        node.start();
+        node.leading().get(1, TimeUnit.MINUTES);
+        caller = openClient("caller");
+        service = openClient("service");
+        source = combination
+                .createLogin(database)
+                .configure(NemconDataSource.builder(service, "stock"))
+                .maximumPoolSize(1)
+                .connectionTimeout(Duration.ofSeconds(1))
+                .examine(false)
+                .build();
+    }
+
+    private Nemcon openClient(String name) {
+        return HostedClient.open(Host.real(), NemconConfig.group("127.0.0.1:1").name(name), node.channel(name));
+    }
+
+    @AfterEach
+    void rollBack() throws SystemException {
+        for (Transaction transaction : open) {
+            transaction.rollback();
+        }
+        open.clear();
+    }
+
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stop() throws SQLException {
+        source.close();
+        service.close();
+        caller.close();
+        node.close();
+        database.reset();
+        database.shutDown();
+    }
+
+    @Test
+    void aReaderGivesItsConnectionBackAndItsHandleContinuesInTheTransaction() throws Exception {
+        Order first = begin();
+        Connection kept = call(first, Connection.TRANSACTION_READ_COMMITTED, () -> {
+            Connection connection = source.getConnection();
+            query(connection, READ);
+            return connection;
+        });
+        Order second = begin();
+        call(second, Connection.TRANSACTION_READ_COMMITTED, () -> update(WRITE));
+        commit(second);
+        int committed = committedBalance();
+
+        assertThat(call(first, Connection.TRANSACTION_READ_COMMITTED, () -> {
+                    ContractCase.execute(kept, WRITE);
+                    return query(kept, READ);
+                }))
+                .isEqualTo(committed + 1);
+        rollBack();
+        assertThat(committedBalance()).isEqualTo(committed);
+    }
+
+    @Test
+    void aRowLockASnapshotASavepointOrAnOpenStatementKeepsTheConnection() throws Exception {
+        assertKeepsConnection(
+                Connection.TRANSACTION_READ_COMMITTED, () -> query(source.getConnection(), READ + " for update"));
+        assertKeepsConnection(Connection.TRANSACTION_REPEATABLE_READ, () -> query(source.getConnection(), READ));
+        assertKeepsConnection(Connection.TRANSACTION_READ_COMMITTED, () -> source.getConnection()
+                .setSavepoint());
+        assertKeepsConnection(
+                Connection.TRANSACTION_READ_COMMITTED,
+                () -> source.getConnection().createStatement().executeQuery(READ));
+    }
+
+    private void assertKeepsConnection(int isolation, Callable<?> work) throws Exception {
+        call(begin(), isolation, work);
+        assertThatThrownBy(() -> call(begin(), isolation, source::getConnection))
+                .isInstanceOf(SQLTransientConnectionException.class);
+        rollBack();
+    }
+
+    @Test
+    void aHigherIsolationLevelIsAppliedAfterAReadAndRefusedAfterAWrite() throws Exception {
+        Order reading = begin();
+        call(reading, Connection.TRANSACTION_READ_COMMITTED, () -> query(source.getConnection(), READ));
+        assertThat(call(reading, Connection.TRANSACTION_SERIALIZABLE, () -> {
+                    query(source.getConnection(), READ);
+                    return source.getConnection().getTransactionIsolation();
+                }))
+                .isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+        commit(reading);
+
+        Order writing = begin();
+        call(writing, Connection.TRANSACTION_READ_COMMITTED, () -> update(WRITE));
+        assertThatThrownBy(() -> call(writing, Connection.TRANSACTION_SERIALIZABLE, () -> update(WRITE)))
+                .hasMessageContaining("asks for a higher isolation level");
+    }
+
+    @Test
+    void aCallKnowsWhetherItHasWrittenWhateverEarlierCallsDid() throws Exception {
+        Order order = begin();
+        assertThat(writes(order, () -> query(source.getConnection(), READ))).isFalse();
+        assertThat(writes(order, () -> update(WRITE))).isTrue();
+        assertThat(writes(order, () -> query(source.getConnection(), READ))).isFalse();
+    }
+
+    private boolean writes(Order order, Callable<?> work) throws Exception {
+        return call(order, Connection.TRANSACTION_READ_COMMITTED, () -> {
+            BooleanSupplier written = control().watchWrites();
+            work.call();
+            return written.getAsBoolean();
+        });
+    }
+
+    private Order begin() throws Exception {
+        caller.transactionManager().begin();
+        TransactionContext context = caller.propagation().require();
+        Transaction transaction = caller.transactionManager().suspend();
+        open.add(transaction);
+        return new Order(transaction, context);
+    }
+
+    private void commit(Order order) throws Exception {
+        open.remove(order.transaction());
+        order.transaction().commit();
+    }
+
+    @SuppressWarnings("try") // The scope only has to be closed.
+    private <T> T call(Order order, int isolation, Callable<T> work) throws Exception {
+        try (JoinedScope scope = service.propagation().join(order.context())) {
+            Runnable endMethod = control().requireIsolation(isolation);
+            try {
+                return work.call();
+            } finally {
+                endMethod.run();
+            }
+        }
+    }
+
+    private TransactionControl control() throws SystemException {
+        return TransactionControl.of(service.transactionManager().getTransaction());
+    }
+
+    private int update(String sql) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            return statement.executeUpdate(sql);
+        }
+    }
+
+    private int committedBalance() throws SQLException {
+        try (Connection connection = database.connect()) {
+            return query(connection, READ);
+        }
+    }
+
+    private static int query(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getInt(1);
+        }
+    }
+}
