@@ -1,9 +1,8 @@
 package io.nemcon.cli.undo;
 
-import java.util.List;
-import io.nemcon.xa.inventory.Obstacle;
-import io.nemcon.xa.inventory.Inventory;
 import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.xa.inventory.Inventory;
+import io.nemcon.xa.inventory.Obstacle;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.install.ScriptText;
@@ -11,6 +10,7 @@ import io.nemcon.xa.undo.install.UndoSchema.Script;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
