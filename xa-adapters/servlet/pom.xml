@@ -17,7 +17,8 @@
     <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->
     <api>
       io/nemcon/servlet/package-info.java,
-      io/nemcon/servlet/TransactionFilter.java
+      io/nemcon/servlet/TransactionFilter.java,
+      io/nemcon/servlet/UnlistedHeaders.java
     </api>
   </properties>
 

@@ -9,6 +9,10 @@ module io.nemcon.core {
     exports io.nemcon.core.commit;
     exports io.nemcon.core.id;
     exports io.nemcon.core.protocol;
+    exports io.nemcon.core.calls to
+            io.nemcon.client,
+            io.nemcon.node,
+            io.nemcon.server;
     exports io.nemcon.core.check to
             io.nemcon.node,
             io.nemcon.server;

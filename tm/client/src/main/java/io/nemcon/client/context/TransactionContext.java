@@ -1,7 +1,7 @@
 package io.nemcon.client.context;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.JoinSecret;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -3,8 +3,8 @@ package io.nemcon.client.jta;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.JoinRequests;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.JoinSecret;
 
 /**
  * What this process knows of one transaction's join key. The group checks the key when a process joins, and this object

@@ -1,10 +1,10 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.RequestHeader;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Query;

@@ -1,10 +1,10 @@
 package io.nemcon.client.session;
 
 import io.nemcon.client.group.Backoff;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.GroupException;

@@ -4,10 +4,10 @@ import static io.nemcon.client.session.Interleavings.SCHEDULES;
 import static io.nemcon.client.session.Interleavings.require;
 import static io.nemcon.client.session.Interleavings.together;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Result;

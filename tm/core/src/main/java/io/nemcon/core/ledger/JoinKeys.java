@@ -1,6 +1,6 @@
 package io.nemcon.core.ledger;
 
-import io.nemcon.core.protocol.JoinSecret;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.SessionCommand;
 

@@ -1,10 +1,10 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;

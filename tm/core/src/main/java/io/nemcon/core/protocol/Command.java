@@ -41,7 +41,7 @@ public sealed interface Command {
      * Opens a session, or answers with the one that the same key opened and that is still alive.
      *
      * @param keyHigh with {@code keyLow} a random key of the client, so that a repeat opens no second session. It is a
-     *     secret; see {@link JoinSecret}
+     *     secret; see {@code JoinSecret}
      * @param credential the name of the client's credential, which the node fills in; empty for the shared one
      */
     record OpenSession(long keyHigh, long keyLow, SessionKind kind, String name, int ttlMs, String credential)

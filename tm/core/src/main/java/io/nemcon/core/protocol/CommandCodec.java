@@ -222,7 +222,7 @@ public final class CommandCodec {
 
     private static SessionCommand readJoinWithKey(ByteReader in) {
         SessionCommand.Join join = new SessionCommand.Join(Gtrid.readFrom(in), in.readLong());
-        if (join.key() == JoinSecret.NO_KEY) {
+        if (join.key() == SessionCommand.Join.NO_KEY) {
             throw new MalformedBytesException("a JOIN command with a key has none");
         }
         return join;
@@ -441,7 +441,7 @@ public final class CommandCodec {
 
         @Override
         public ByteWriter join(SessionCommand.Join command) {
-            boolean hasKey = command.key() != JoinSecret.NO_KEY;
+            boolean hasKey = command.key() != SessionCommand.Join.NO_KEY;
             command.gtrid().writeTo(begin(hasKey ? JOIN_WITH_KEY : JOIN));
             return hasKey ? out.writeLong(command.key()) : out;
         }

@@ -160,7 +160,7 @@ public sealed interface Query
      */
     record Group() implements Query {}
 
-    /** Asks whether calls may carry the keys of {@link JoinSecret}. Older nodes refuse it. */
+    /** Asks whether calls may carry the keys of {@code JoinSecret}. Older nodes refuse it. */
     record JoinKeys() implements Query {}
 
     /**

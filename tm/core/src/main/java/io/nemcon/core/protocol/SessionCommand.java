@@ -68,13 +68,16 @@ public sealed interface SessionCommand
      * Joins a transaction that another session began. Has to be answered before any work is done in it; refused once
      * the transaction is decided. Answered with NotApplicable if the key is wrong, or missing where it is needed.
      *
-     * @param key see {@link JoinSecret}
+     * @param key see {@code JoinSecret}
      */
     record Join(Gtrid gtrid, long key) implements SessionCommand {
 
         /** Creates a join without a key. */
+        /** Stands for a missing key. */
+        public static final long NO_KEY = 0;
+
         public Join(Gtrid gtrid) {
-            this(gtrid, JoinSecret.NO_KEY);
+            this(gtrid, NO_KEY);
         }
 
         /** Leaves out the key, which is a secret. */

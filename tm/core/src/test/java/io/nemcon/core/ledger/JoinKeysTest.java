@@ -2,13 +2,13 @@ package io.nemcon.core.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Entry;
-import io.nemcon.core.protocol.JoinSecret;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RequestHeader;

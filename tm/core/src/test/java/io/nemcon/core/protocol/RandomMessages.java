@@ -1,5 +1,6 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;

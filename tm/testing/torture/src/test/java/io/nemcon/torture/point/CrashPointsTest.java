@@ -95,6 +95,7 @@ class CrashPointsTest {
                     "io.nemcon.agent.RecoveryWait",
                     Set.of("queryKnownResources", "queryOpenIncidents", "hasOnlyLostBranches")),
             Map.entry("io.nemcon.client.branch.Branch", Set.of("prepare", "commitLater")),
+            Map.entry("io.nemcon.client.session.JoinKeySupport", Set.of("ask")),
             Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe")),
             Map.entry("io.nemcon.client.session.Sessions", Set.of("request")),
             Map.entry("io.nemcon.node.ForwardingGroupChannel", CHANNEL_IO_METHODS),

@@ -1,6 +1,9 @@
-package io.nemcon.core.protocol;
+package io.nemcon.core.calls;
 
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class JoinSecret {
 
     /** Stands for a missing join key. No derived key has this value. */
-    public static final long NO_KEY = 0;
+    public static final long NO_KEY = SessionCommand.Join.NO_KEY;
 
     /** The upper half of {@link Command.OpenSession#keyLow}. */
     private static final long MARKER = 0x4A4F_494E_0000_0000L;
