@@ -72,10 +72,10 @@ public sealed interface SessionCommand
      */
     record Join(Gtrid gtrid, long key) implements SessionCommand {
 
-        /** Creates a join without a key. */
         /** Stands for a missing key. */
         public static final long NO_KEY = 0;
 
+        /** Creates a join without a key. */
         public Join(Gtrid gtrid) {
             this(gtrid, NO_KEY);
         }
