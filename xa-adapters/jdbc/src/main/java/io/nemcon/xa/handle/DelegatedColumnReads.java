@@ -16,6 +16,7 @@ import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards the methods that read a column of the current row, except getObject. */
 interface DelegatedColumnReads extends DelegatedResultSet {
@@ -210,12 +211,12 @@ interface DelegatedColumnReads extends DelegatedResultSet {
     }
 
     @Override
-    default Blob getBlob(int index) throws SQLException {
+    default @Nullable Blob getBlob(int index) throws SQLException {
         return delegate().getBlob(index);
     }
 
     @Override
-    default Clob getClob(int index) throws SQLException {
+    default @Nullable Clob getClob(int index) throws SQLException {
         return delegate().getClob(index);
     }
 
@@ -230,12 +231,12 @@ interface DelegatedColumnReads extends DelegatedResultSet {
     }
 
     @Override
-    default Blob getBlob(String label) throws SQLException {
+    default @Nullable Blob getBlob(String label) throws SQLException {
         return delegate().getBlob(label);
     }
 
     @Override
-    default Clob getClob(String label) throws SQLException {
+    default @Nullable Clob getClob(String label) throws SQLException {
         return delegate().getClob(label);
     }
 
@@ -295,12 +296,12 @@ interface DelegatedColumnReads extends DelegatedResultSet {
     }
 
     @Override
-    default NClob getNClob(int index) throws SQLException {
+    default @Nullable NClob getNClob(int index) throws SQLException {
         return delegate().getNClob(index);
     }
 
     @Override
-    default NClob getNClob(String label) throws SQLException {
+    default @Nullable NClob getNClob(String label) throws SQLException {
         return delegate().getNClob(label);
     }
 
