@@ -153,8 +153,8 @@ public final class DatabaseRules {
     private String waitingBranches() {
         return Plurals.count(
                 row.unfinished(),
-                "branch there is unfinished and keeps its locks.",
-                "branches there are unfinished and keep their locks.");
+                "branch there is unfinished and may keep its locks.",
+                "branches there are unfinished and may keep their locks.");
     }
 
     private Problem problem(Rule rule, String summary, String detail, long sinceMs, String advice) {

@@ -114,7 +114,7 @@ class RulesTest {
 
         assertThat(found).extracting(Problem::rule).containsExactly(Rule.DATABASE_UNREACHABLE, Rule.LOCK_WAIT);
         assertThat(found.get(0).detail())
-                .isEqualTo("9 branches there are unfinished and keep their locks. Connection refused.");
+                .isEqualTo("9 branches there are unfinished and may keep their locks. Connection refused.");
         assertThat(WorkRules.lock(lock(Rule.WAIT_MAX_MS), NOW)).isEmpty();
     }
 

@@ -81,8 +81,8 @@ public final class AgentRules {
         }
         if (seen.oldestPreparedMs > Rule.WAIT_MAX_MS) {
             faults.add(PREPARED + Durations.rounded(seen.oldestPreparedMs)
-                    + ", and holds its locks: its application has not decided to commit or roll back, or the"
-                    + " decision can't be carried out (nemcon tx list)");
+                    + ", and holds its locks: its application has not decided to commit or roll back, the"
+                    + " decision can't be carried out, or it is held after a restore (nemcon tx list)");
         }
         if (!seen.nearLimit.isEmpty()) {
             faults.add(seen.nearLimit);
