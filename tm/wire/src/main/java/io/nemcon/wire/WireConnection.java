@@ -40,6 +40,15 @@ public interface WireConnection extends AutoCloseable {
     CompletableFuture<byte[]> call(int service, int method, byte[] payload, Duration deadline);
 
     /**
+     * Sends a request that gets no reply. Never blocks. The sender does not learn whether it has arrived or was refused.
+     *
+     * @param deadline how long the request is worth serving
+     */
+    default void sendOneWay(int service, int method, byte[] payload, Duration deadline) {
+        CompletableFuture<byte[]> unused = call(service, method, payload, deadline);
+    }
+
+    /**
      * Adds a listener. Anything that is pushed before the first one was added is lost: see {@code WireClient.connect}.
      */
     void onPush(PushListener listener);

@@ -16,6 +16,7 @@ public final class WireRequest {
             Map.entry(8, "AWAIT_PHASE_TWO"),
             Map.entry(9, "ACKNOWLEDGE"),
             Map.entry(10, "REQUEST_VOTES"),
+            Map.entry(11, "CALLS"),
             Map.entry(16, "READ"),
             Map.entry(17, "MEMBERS"),
             Map.entry(18, "EVENTS"),

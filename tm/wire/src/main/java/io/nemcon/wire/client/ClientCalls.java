@@ -3,6 +3,7 @@ package io.nemcon.wire.client;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.frame.Claim;
 import io.nemcon.wire.frame.Faults;
 import io.nemcon.wire.frame.Link;
 import io.nemcon.wire.message.Beat;
@@ -81,6 +82,15 @@ final class ClientCalls extends SimpleChannelInboundHandler<Message> {
             send(call, Envelope.of(new Call(call.id, service, method, nanos, payload)));
         }
         return call.future;
+    }
+
+    /** Sends a request that wants no reply, unless the connection has no room for it. */
+    void sendOneWay(int service, int method, byte[] payload, Duration deadline) {
+        Envelope envelope =
+                Envelope.of(new Call(ids.incrementAndGet(), service, method, deadline.toNanos(), payload, true));
+        if (link.refusalOf(envelope).isEmpty() && link.refusalOfMore().isEmpty()) {
+            link.send(envelope, Claim.ALWAYS);
+        }
     }
 
     private void send(PendingCall call, Envelope envelope) {

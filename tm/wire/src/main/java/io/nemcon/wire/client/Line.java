@@ -185,6 +185,14 @@ final class Line implements WireConnection, ClientCalls.Owner {
                 status, WireRequest.nameOf(service, method) + " at " + endpoint + ": " + whyDown(now)));
     }
 
+    @Override
+    public void sendOneWay(int service, int method, byte[] payload, Duration deadline) {
+        ClientCalls session = state.session();
+        if (session != null && !closing) {
+            session.sendOneWay(service, method, payload, deadline);
+        }
+    }
+
     private String whyDown(State now) {
         if (closing) {
             return CLOSED_MESSAGE;

@@ -69,7 +69,7 @@ final class ServerCall implements WireCall {
     /** Answers in place of a service that threw an exception, unless that had answered before. */
     void failUnlessAnswered(WireStatus status, String why) {
         if (answered.compareAndSet(false, true)) {
-            peer.answer(failure(call.id(), status, why, ""), whenGone);
+            send(failure(call.id(), status, why, ""), whenGone);
         }
     }
 
@@ -83,12 +83,20 @@ final class ServerCall implements WireCall {
                     + WireRequest.nameOf(call.service(), call.method()) + ") of " + peer + " was already answered");
         }
         if (Peer.isLarge(reply)) {
-            peer.answer(reply, () -> {
+            send(reply, () -> {
                 peer.leaveRoom(this);
                 whenGone.run();
             });
         } else {
-            peer.answer(reply, whenGone);
+            send(reply, whenGone);
+        }
+    }
+
+    private void send(Envelope reply, Runnable afterwards) {
+        if (call.oneWay()) {
+            afterwards.run();
+        } else {
+            peer.answer(reply, afterwards);
         }
     }
 }
