@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
@@ -62,6 +64,21 @@ public abstract class ForwardingGroupChannel implements GroupChannel {
     @Override
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
         return channel.commitJoined(decide, votesWithinMs);
+    }
+
+    @Override
+    public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+        return channel.commitJoined(decide, votesWithinMs, startIndex);
+    }
+
+    @Override
+    public CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        return channel.askAboutCalls(request);
+    }
+
+    @Override
+    public long committedIndex() {
+        return channel.committedIndex();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
@@ -77,16 +79,36 @@ public interface GroupChannel extends AutoCloseable {
     CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs);
 
     /**
+     * Commits a transaction whose calls were admitted by {@link #askAboutCalls}.
+     *
+     * @param startIndex see {@link CallRequest}; 0 if the transaction's joins were logged before their work
+     */
+    default CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+        return commitJoined(decide, votesWithinMs);
+    }
+
+    /** Sends a request about calls of services to the leader. Completes within about a second. */
+    default CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        return CompletableFuture.failedFuture(
+                new GroupException(GroupException.Knowledge.REFUSED, "this channel admits no calls of services"));
+    }
+
+    /** Returns the index of an entry that is committed, as new as the channel knows one; 0 if it knows none. */
+    default long committedIndex() {
+        return 0;
+    }
+
+    /**
      * Has the leader ask the joined sessions for their votes already, while the owner prepares its own branches. It
-     * only saves time: {@link #commitJoined} asks for every vote that is missing. An older node refuses.
+     * only saves time, and may be lost: {@link #commitJoined} asks for every vote that is missing.
      */
     default CompletableFuture<Void> requestVotes(List<Gtrid> gtrids) {
         return CompletableFuture.completedFuture(null);
     }
 
     /**
-     * Sends a joined session's vote, which the leader asked for. Completes when the leader has taken it. It is kept
-     * only in the leader's memory, and a new leader asks again.
+     * Sends a joined session's vote, which the leader asked for. It may be lost although the future completes, and the
+     * leader then asks again. So does a new leader.
      */
     CompletableFuture<Void> vote(JoinedVote vote);
 
@@ -98,7 +120,7 @@ public interface GroupChannel extends AutoCloseable {
         return CompletableFuture.completedFuture(PhaseTwo.Progress.OVER);
     }
 
-    /** Tells the leader that a joined session has carried a decision out. An older node refuses. */
+    /** Tells the leader that a joined session has carried a decision out. It may be lost like a vote. */
     default CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
         return CompletableFuture.completedFuture(null);
     }

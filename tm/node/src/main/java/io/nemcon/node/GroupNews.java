@@ -36,6 +36,15 @@ public interface GroupNews {
     /** A transaction that a session of this process has joined is COMMITTED or ABORTED. */
     default void joinedDecided(Gtrid gtrid, Outcome outcome) {}
 
+    /** The leader with this epoch wants to know which calls were admitted for the session. Repeated until it knows. */
+    default void callsWanted(SessionId session, long epoch) {}
+
+    /** Another instance of this session's service has got a call of the transaction, and waits for a release. */
+    default void instanceWanted(SessionId session, Gtrid gtrid) {}
+
+    /** Locks wait for this process's reports of finished branches. */
+    default void finishedWanted() {}
+
     /** A claim of one of this process's sessions on a lock has changed, see {@link LockNews.Kind}. */
     default void lockNews(LockNews event) {}
 

@@ -1,5 +1,6 @@
 package io.nemcon.node;
 
+import io.nemcon.core.calls.AdmittedCalls;
 import io.nemcon.core.commit.JoinedVotes;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
@@ -7,6 +8,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Effect;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
@@ -29,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Commits transactions that other sessions have joined, while this node leads: collects the votes and proposes the
- * decision. All its state is in memory: the ledger knows who has joined, the next leader asks for votes again, and the
- * owner repeats its request until the transaction is decided. Apply thread only.
+ * decision. All its state is in memory: {@link CallAdmission} knows who has joined, the next leader asks for votes again,
+ * and the owner repeats its request until the transaction is decided. Apply thread only.
  *
  * <p>The decision names the joins that have voted, and is refused if another one came in between. Not chosen: a tree in
  * which each process decides for those that it called, as in WS-AtomicTransaction, because each would need a log; votes
@@ -67,6 +69,7 @@ final class JoinedCommits {
         final Command.FromSession request;
         final Gtrid gtrid;
         final JoinedVotes votes;
+        final long startIndex;
         final long deadlineNs;
         long askedNs;
         boolean askedOnce;
@@ -74,14 +77,22 @@ final class JoinedCommits {
         /** Whether a decision is on its way into the log. */
         boolean proposed;
 
+        /** Whether the ledger has refused the join of a session that has work in the transaction. */
+        boolean joinRefused;
+
         /** The owner's newest request, and since when it waits; null if none does. */
         @Nullable
         CompletableFuture<Result> waiting;
 
         long waitingSinceNs;
 
-        Commit(Command.FromSession request, SessionCommand.Decide decide, List<SessionId> joins, long deadlineNs) {
-            this.request = request;
+        Commit(
+                LedgerProtocol.CommitJoined asked,
+                SessionCommand.Decide decide,
+                List<SessionId> joins,
+                long deadlineNs) {
+            this.request = asked.decide();
+            this.startIndex = asked.startIndex();
             this.gtrid = decide.gtrid();
             this.votes = new JoinedVotes(decide, joins);
             this.deadlineNs = deadlineNs;
@@ -112,11 +123,12 @@ final class JoinedCommits {
 
     private final Host host;
     private final Supplier<Ledger> ledger;
+    private final CallAdmission admission;
     private final Function<Command, CompletableFuture<Result>> propose;
     private final BiConsumer<SessionId, Gtrid> ask;
     private final Map<Gtrid, Commit> underWay = new LinkedHashMap<>();
 
-    /** The transactions whose owners are still preparing. Each has joins in the ledger, which limits their number. */
+    /** The transactions whose owners are still preparing. Each has joins, which limits their number. */
     private final Map<Gtrid, EarlyVotes> early = new HashMap<>();
 
     /**
@@ -126,17 +138,19 @@ final class JoinedCommits {
     JoinedCommits(
             Host host,
             Supplier<Ledger> ledger,
+            CallAdmission admission,
             Function<Command, CompletableFuture<Result>> propose,
             BiConsumer<SessionId, Gtrid> ask) {
         this.host = host;
         this.ledger = ledger;
+        this.admission = admission;
         this.propose = propose;
         this.ask = ask;
     }
 
     /** Asks for the votes while the owner prepares. Nothing is decided before the owner asks to {@link #commit}. */
     void requestVotes(Gtrid gtrid) {
-        List<SessionId> joins = List.copyOf(ledger.get().joinsOf(gtrid));
+        List<SessionId> joins = admission.calls().joinsOf(gtrid);
         if (!joins.isEmpty() && !underWay.containsKey(gtrid) && !early.containsKey(gtrid)) {
             early.put(gtrid, new EarlyVotes(joins, host.nanoTime(), new LinkedHashMap<>()));
             joins.forEach(session -> ask.accept(session, gtrid));
@@ -144,20 +158,16 @@ final class JoinedCommits {
     }
 
     /** Begins to commit a transaction for its owner, which may have asked before. */
-    void commit(Command.FromSession request, long votesWithinMs, CompletableFuture<Result> answer) {
-        SessionCommand.Decide decide = (SessionCommand.Decide) request.body();
+    void commit(LedgerProtocol.CommitJoined asked, CompletableFuture<Result> answer) {
+        SessionCommand.Decide decide = (SessionCommand.Decide) asked.decide().body();
         Commit there = underWay.get(decide.gtrid());
         if (there != null) {
             there.await(answer, host.nanoTime());
             return;
         }
-        List<SessionId> joins = ledger.get().joinsOf(decide.gtrid());
-        if (joins.isEmpty()) { // nobody has joined, or it is decided: the ledger answers
-            proposeAsItIs(request, votesWithinMs, answer);
-            return;
-        }
-        long withinMs = Math.max(VOTES_WITHIN_MS_MIN, Math.min(VOTES_WITHIN_MS_MAX, votesWithinMs));
-        Commit begun = new Commit(request, decide, joins, host.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs));
+        List<SessionId> joins = admission.calls().joinsOf(decide.gtrid());
+        long withinMs = Math.max(VOTES_WITHIN_MS_MIN, Math.min(VOTES_WITHIN_MS_MAX, asked.votesWithinMs()));
+        Commit begun = new Commit(asked, decide, joins, host.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMs));
         begun.await(answer, host.nanoTime());
         EarlyVotes known = early.remove(begun.gtrid);
         if (known != null) {
@@ -167,18 +177,6 @@ final class JoinedCommits {
         }
         underWay.put(begun.gtrid, begun);
         goOn(begun);
-    }
-
-    private void proposeAsItIs(Command.FromSession request, long votesWithinMs, CompletableFuture<Result> answer) {
-        propose.apply(request).whenComplete((result, failure) -> {
-            if (result instanceof Result.JoinsDiffer) {
-                commit(request, votesWithinMs, answer); // a session has joined in between
-            } else if (result != null) {
-                answer.complete(result);
-            } else {
-                answer.completeExceptionally(failure);
-            }
-        });
     }
 
     /** Counts a session's vote. One that is not waited for is ignored: a leader asks for votes when it needs them. */
@@ -191,6 +189,11 @@ final class JoinedCommits {
         } else if (known != null) {
             known.add(vote);
         }
+    }
+
+    /** Goes on with the commits that may have waited for a report. */
+    void onReport() {
+        List.copyOf(underWay.values()).forEach(this::goOn);
     }
 
     boolean isIdle() {
@@ -210,7 +213,7 @@ final class JoinedCommits {
         if (commit.proposed) {
             return;
         }
-        SessionCommand.Decide decision = commit.votes.decision();
+        SessionCommand.Decide decision = decisionOf(commit);
         long nowNs = host.nanoTime();
         if (decision == null && nowNs - commit.deadlineNs >= 0) {
             LOG.warn(
@@ -228,6 +231,33 @@ final class JoinedCommits {
         }
     }
 
+    /** Returns what to propose; null while votes are missing, or while it is not known who has joined. */
+    private SessionCommand.@Nullable Decide decisionOf(Commit commit) {
+        if (commit.startIndex <= ledger.get().index() && ledger.get().outcome(commit.gtrid) != Outcome.PENDING) {
+            return (SessionCommand.Decide) commit.request.body(); // The ledger answers with the outcome.
+        }
+        AdmittedCalls.Knowledge knowledge = commit.startIndex == 0
+                ? AdmittedCalls.Knowledge.COMPLETE
+                : admission.calls().knowledgeOf(commit.startIndex);
+        if (knowledge == AdmittedCalls.Knowledge.LOST) {
+            return commit.votes.abortDecision(Reason.JOINED_SESSION_ENDED);
+        } else if (commit.joinRefused) {
+            return commit.votes.abortDecision(Reason.LIMIT_REACHED);
+        }
+        SessionCommand.Decide decision = commit.votes.decision();
+        if (decision != null && decision.decision() == Decision.ABORT) {
+            return decision;
+        }
+        // Later joins are asked only after all others have voted, because a service may call them until then.
+        List<SessionId> joins = decision == null ? null : admission.calls().joinsOf(commit.gtrid);
+        if (joins != null && !joins.equals(commit.votes.joinedSessions())) {
+            commit.votes.setJoinedSessions(joins);
+            commit.askedOnce = false;
+            decision = commit.votes.decision();
+        }
+        return knowledge == AdmittedCalls.Knowledge.COMPLETE ? decision : null;
+    }
+
     private void decide(Commit commit, SessionCommand.Decide decision) {
         JoinedVote refusal = commit.votes.firstNoVote();
         if (refusal != null) {
@@ -238,18 +268,19 @@ final class JoinedCommits {
                     ForeignText.shown(refusal.why()));
         }
         commit.proposed = true;
+        admission.closeAndLog(commit.gtrid);
         propose.apply(new Command.FromSession(commit.request.header(), decision))
-                .whenComplete((result, failure) -> decided(commit, result, failure));
+                .whenComplete((result, failure) -> decided(commit, decision, result, failure));
     }
 
-    private void decided(Commit commit, @Nullable Result result, @Nullable Throwable failure) {
+    private void decided(
+            Commit commit, SessionCommand.Decide decision, @Nullable Result result, @Nullable Throwable failure) {
         if (underWay.get(commit.gtrid) != commit) {
             return; // answered when the entry was applied, or this node no longer leads
         }
         if (result instanceof Result.JoinsDiffer differ) {
             commit.proposed = false;
-            commit.votes.setJoinedSessions(differ.joins());
-            commit.askedOnce = false;
+            commit.joinRefused = !differ.joins().containsAll(decision.joins());
             goOn(commit);
         } else if (result != null) {
             underWay.remove(commit.gtrid);
@@ -278,12 +309,17 @@ final class JoinedCommits {
         if (decided.reason() == Reason.JOINED_VOTED_NO && refusal != null) {
             return service(List.of(refusal.session())) + " voted NO: " + ForeignText.shown(refusal.why());
         } else if (decided.reason() == Reason.JOINED_UNANSWERED && commit != null) {
-            return service(commit.votes.sessionsWithoutVote()) + " did not vote in time";
+            List<SessionId> silent = commit.votes.sessionsWithoutVote();
+            return silent.isEmpty()
+                    ? service(admission.calls().unreported()) + " did not report to the new leader in time"
+                    : service(silent) + " did not vote in time";
         } else if (decided.reason() == Reason.JOINED_SESSION_ENDED) {
             List<SessionId> ended = decided.joins().stream()
                     .filter(session -> !ledger.get().isAlive(session))
                     .toList();
-            return service(ended) + " stopped or lost its session before the decision";
+            return ended.isEmpty()
+                    ? AdmittedCalls.LOST_MESSAGE
+                    : service(ended) + " stopped or lost its session before the decision";
         }
         return "";
     }

@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
@@ -76,6 +78,7 @@ public final class LedgerNode implements AutoCloseable {
     private final StateBudget budget;
     private final LedgerAdmission admission;
     private final LeaderDuties duties;
+    private final CallAdmission calls;
     private final JoinedCommits joinedCommits;
     private final PhaseTwoWaits phaseTwo;
     private final DeadlockDetector detector;
@@ -117,10 +120,12 @@ public final class LedgerNode implements AutoCloseable {
         this.versions = new VersionGate(config.versions(), this.log::versionsOfOthers, config.routineLog());
         this.budget = new StateBudget(host::nanoTime);
         this.admission = new LedgerAdmission(budget, host::nanoTime, this::lookAsLeader);
-        this.duties = new LeaderDuties(host, config, () -> ledger, versions, this::proposeOwn, this::tellLeaderless);
+        this.duties = new LeaderDuties(host, config, () -> ledger, versions, this::proposeOwn, this::onLeading);
+        this.calls = new CallAdmission(host, () -> ledger, attachments, this::proposeSoon, this::carryOut);
         this.joinedCommits = new JoinedCommits(
                 host,
                 () -> ledger,
+                calls,
                 command -> proposeOwn(command, this.log.state().term()),
                 (session, gtrid) ->
                         attachments.tell(session, listener -> listener.votesWanted(session, List.of(gtrid))));
@@ -163,6 +168,15 @@ public final class LedgerNode implements AutoCloseable {
     /** Completes when a leader is known that takes requests, or after a short wait without one. */
     public CompletableFuture<Void> leaderKnown() {
         return log.state().role() == Role.STOPPED ? CompletableFuture.completedFuture(null) : leaderless.await();
+    }
+
+    private void onLeading() {
+        calls.lead();
+        tellLeaderless();
+    }
+
+    private void carryOut(Effect effect) {
+        effectDispatcher.carryOut(List.of(effect));
     }
 
     private void tellLeaderless() {
@@ -330,6 +344,12 @@ public final class LedgerNode implements AutoCloseable {
         }
     }
 
+    /** Proposes a command that may wait for the next entry. If it is lost, the caller notices and proposes it again. */
+    private void proposeSoon(Command command) {
+        CompletableFuture<Result> unused =
+                proposals.propose(LoggedCommand.of(command), log.state().term(), () -> true);
+    }
+
     CompletableFuture<ReadAnswer> read(Query query, ReadLevel level) {
         if (query instanceof Query.Agents && level.kind() == ReadLevel.Kind.LINEARIZABLE) {
             return reads.readShared(query, heartbeats); // every process sends it regularly, and nobody waits for it
@@ -385,6 +405,7 @@ public final class LedgerNode implements AutoCloseable {
     private void attach(SessionId session, NodeChannel channel) {
         if (!channel.isClosed()) {
             attachments.attach(session, channel);
+            calls.attached(session);
         } else if (channel.isLost() && attachments.channelOf(session) == null) {
             disconnections.disconnected(session, host.nanoTime());
         }
@@ -421,8 +442,29 @@ public final class LedgerNode implements AutoCloseable {
         }
     }
 
-    CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
-        return atLeader(answer -> joinedCommits.commit(decide, votesWithinMs, answer));
+    CompletableFuture<Result> commitJoined(LedgerProtocol.CommitJoined request) {
+        return atLeader(answer -> joinedCommits.commit(request, answer));
+    }
+
+    /** The memory budget is checked now for the join that will be logged later, when it must not be refused. */
+    CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        if (!(request instanceof CallRequest.Admit admit)) {
+            return serveCalls(request);
+        }
+        return admission
+                .admit(admit.toJoin(), () -> CompletableFuture.completedFuture(new Result.Done()))
+                .thenCompose(result -> result instanceof Result.Refused
+                        ? CompletableFuture.completedFuture(new CallAnswer.Refused(result))
+                        : serveCalls(request));
+    }
+
+    private CompletableFuture<CallAnswer> serveCalls(CallRequest request) {
+        return atLeader(answer -> {
+            calls.serve(request, answer);
+            if (request instanceof CallRequest.Report) {
+                joinedCommits.onReport();
+            }
+        });
     }
 
     CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
@@ -524,6 +566,7 @@ public final class LedgerNode implements AutoCloseable {
         duties.tick(host.nanoTime());
         admission.tick(ledger);
         disconnections.tick(host.nanoTime());
+        calls.tick(host.nanoTime());
         joinedCommits.tick(host.nanoTime());
         phaseTwo.tick(host.nanoTime());
         reads.tick(host.nanoTime());
@@ -534,6 +577,7 @@ public final class LedgerNode implements AutoCloseable {
     private boolean isIdle() {
         return log.state().role() != Role.CANDIDATE
                 && duties.isIdle()
+                && calls.isIdle()
                 && joinedCommits.isIdle()
                 && phaseTwo.isIdle()
                 && reads.isIdle()
@@ -562,7 +606,7 @@ public final class LedgerNode implements AutoCloseable {
             // first: answers from effects have to name this entry, or their callers may read an older state next
             reads.applied();
             duties.silent().applied(decoded);
-            effectDispatcher.carryOut(applied.effects());
+            effectDispatcher.carryOut(calls.withAllJoins(decoded, applied.effects()));
             recent.applied(index, ledger.timeMs(), decoded, entry, applied);
             tellChanges(index, applied.effects());
             tellLeaderless();
@@ -594,6 +638,7 @@ public final class LedgerNode implements AutoCloseable {
         public void onStateChange(LogState state) {
             recent.follow(state, host.currentTimeMillis());
             detector.beginTerm(state.term());
+            calls.follow(state.leader());
             if (state.role() == Role.LEADER) {
                 time.lead(ledger.timeMs());
                 admission.measure(ledger);
@@ -647,6 +692,7 @@ public final class LedgerNode implements AutoCloseable {
         @Override
         public void onFailure(Throwable cause) {
             duties.follow();
+            calls.follow("");
             joinedCommits.follow("");
             phaseTwo.follow("");
             onStopped.accept(cause);

@@ -42,7 +42,7 @@ public final class LedgerProtocol {
     /** An empty request; answered by any node with its {@link NodeStatus}. */
     public static final int NODE_STATUS = 5;
 
-    /** Milliseconds for votes, and a DECIDE(COMMIT) as a {@code CommandCodec} command; answered with a result. */
+    /** A {@link CommitJoined}; answered with a result. */
     public static final int COMMIT_JOINED = 6;
 
     /** A {@link JoinedVote}; answered with nothing. */
@@ -56,6 +56,9 @@ public final class LedgerProtocol {
 
     /** Gtrids whose owner has begun to prepare; answered with nothing. Nodes of earlier releases refuse it. */
     public static final int REQUEST_VOTES = 10;
+
+    /** A {@code CallCodec} request; answered by the leader with such an answer. Known from ledger version 14 on. */
+    public static final int CALLS = 11;
 
     /** A {@link ReadCodec} read; answered by any node. */
     public static final int READ = 16;
@@ -151,6 +154,15 @@ public final class LedgerProtocol {
     /** Notification: sessions. Clients of earlier releases ignore it. */
     public static final int OWNERS_DISCONNECTED = 8;
 
+    /** Notification: a {@link CallsWanted}. */
+    public static final int CALLS_WANTED = 9;
+
+    /** Notification: a session and one gtrid, encoded like {@link #VOTES_WANTED}. */
+    public static final int INSTANCE_WANTED = 10;
+
+    /** Notification without content. */
+    public static final int FINISHED_WANTED = 11;
+
     /** Sessions in one {@link #OWNERS_DISCONNECTED}. */
     static final int DISCONNECTED_MAX = 1_000;
 
@@ -210,23 +222,33 @@ public final class LedgerProtocol {
         }
     }
 
-    /** Content of a {@link #COMMIT_JOINED} request. */
-    public record CommitJoined(Command.FromSession decide, long votesWithinMs) {}
+    /** Content of a {@link #COMMIT_JOINED} request: see {@link GroupChannel#commitJoined}. */
+    public record CommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+
+        /** Creates a request without a start index. */
+        public CommitJoined(Command.FromSession decide, long votesWithinMs) {
+            this(decide, votesWithinMs, 0);
+        }
+    }
 
     public static byte[] encodeCommitJoined(Command.FromSession decide, long votesWithinMs) {
-        return new ByteWriter()
-                .writeVar(votesWithinMs)
-                .writeBytes(CommandCodec.encode(decide))
-                .toByteArray();
+        return encodeCommitJoined(decide, votesWithinMs, 0);
+    }
+
+    /** A start index of 0 is left out, so that older nodes can read the request. */
+    public static byte[] encodeCommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+        ByteWriter out = new ByteWriter().writeVar(votesWithinMs).writeBytes(CommandCodec.encode(decide));
+        return (startIndex == 0 ? out : out.writeVar(startIndex)).toByteArray();
     }
 
     public static CommitJoined decodeCommitJoined(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         long votesWithinMs = in.readVar();
         Command command = CommandCodec.decode(in.readBytes());
+        long startIndex = in.remaining() == 0 ? 0 : in.readVar();
         in.requireEnd("a commit");
         if (command instanceof Command.FromSession decide) {
-            return new CommitJoined(decide, votesWithinMs);
+            return new CommitJoined(decide, votesWithinMs, startIndex);
         }
         throw new MalformedBytesException("a commit request must contain a session's command, but contains "
                 + command.getClass().getSimpleName());
@@ -251,6 +273,20 @@ public final class LedgerProtocol {
             throw new MalformedBytesException(
                     "a request for votes contains an invalid value: " + badValue.getMessage());
         }
+    }
+
+    /** Content of {@link #CALLS_WANTED}: a session, and the epoch of the leader that wants its report. */
+    public record CallsWanted(SessionId session, long epoch) {}
+
+    public static byte[] encodeCallsWanted(SessionId session, long epoch) {
+        return new ByteWriter().writeVar(session.index()).writeVar(epoch).toByteArray();
+    }
+
+    public static CallsWanted decodeCallsWanted(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        CallsWanted wanted = new CallsWanted(sessionOf(in.readVar()), in.readVar());
+        in.requireEnd("a request for admitted calls");
+        return wanted;
     }
 
     /** Content of {@link #JOINED_DECIDED}. */

@@ -1,5 +1,7 @@
 package io.nemcon.node;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.deadlock.WaitNotice;
 import io.nemcon.core.deadlock.WaitReport;
 import io.nemcon.core.id.Gtrid;
@@ -92,6 +94,11 @@ final class NodeChannel implements GroupChannel {
 
     @Override
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
+        return commitJoined(decide, votesWithinMs, 0);
+    }
+
+    @Override
+    public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
         boolean isCommit = decide.body() instanceof SessionCommand.Decide body
                 && body.decision() == Decision.COMMIT
                 && body.joins().isEmpty()
@@ -102,7 +109,17 @@ final class NodeChannel implements GroupChannel {
                     peer + ": a request to commit with joined sessions must"
                             + " be a COMMIT of the sender's own transaction, and must not list those sessions"));
         }
-        return node.commitJoined(decide, votesWithinMs);
+        return node.commitJoined(new LedgerProtocol.CommitJoined(decide, votesWithinMs, startIndex));
+    }
+
+    @Override
+    public CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        return node.askAboutCalls(request);
+    }
+
+    @Override
+    public long committedIndex() {
+        return node.appliedIndex();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Effect;
 import io.nemcon.core.ledger.Ledger;
+import io.nemcon.core.ledger.LedgerCallFacts;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.node.host.Host;
@@ -102,6 +103,9 @@ final class PhaseTwoWaits {
         Waiter replaced = waiters.put(request.gtrid(), waiter);
         if (replaced != null) {
             answer(replaced, false);
+        }
+        if (new LedgerCallFacts(ledger.get()).keepsLocksFor(request.gtrid())) {
+            attachments.tell(request.gtrid().session(), GroupNews::finishedWanted);
         }
         goOn(waiter, waiter.sinceNs);
     }

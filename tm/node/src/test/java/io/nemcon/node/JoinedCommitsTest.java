@@ -77,9 +77,13 @@ class JoinedCommitsTest {
             vote(next(asked), vote);
         }
 
+        int branchNumber() {
+            return (1 << 20) + Math.floorMod(session.index(), 9_973);
+        }
+
         void vote(Gtrid gtrid, Vote vote) throws Exception {
             List<DecidedBranch> prepared =
-                    vote == Vote.YES ? List.of(new DecidedBranch(STOCK, 1 << 20, new Witness("v"))) : List.of();
+                    vote == Vote.YES ? List.of(new DecidedBranch(STOCK, branchNumber(), new Witness("v"))) : List.of();
             get(channel.vote(new JoinedVote(session, gtrid, vote, prepared, "as told")));
         }
 
@@ -162,7 +166,7 @@ class JoinedCommitsTest {
         Answer.Unfinished stock = (Answer.Unfinished) get(app.channel.query(new Query.Unfinished(STOCK)));
         assertThat(stock.branches())
                 .extracting(branch -> branch.branch().number())
-                .containsExactly(1 << 20);
+                .containsExactly(b.branchNumber());
         assertThat(c.request(new SessionCommand.Join(gtrid))).isEqualTo(COMMITTED);
     }
 

@@ -106,6 +106,10 @@ final class Forwarders {
         turn.incrementAndGet();
     }
 
+    boolean isInUse() {
+        return current.get() != null;
+    }
+
     boolean isCurrent(NodeConnection line) {
         return current.get() == line;
     }

@@ -108,6 +108,10 @@ final class NodeConnection {
         return connection.call(service, method, payload, deadline);
     }
 
+    void sendOneWay(int service, int method, byte[] payload, Duration deadline) {
+        connection.sendOneWay(service, method, payload, deadline);
+    }
+
     void said(String word) {
         lastWord = word;
     }

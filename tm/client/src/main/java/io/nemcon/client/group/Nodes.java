@@ -77,6 +77,13 @@ final class Nodes {
         return leader;
     }
 
+    /** Returns the believed leader if it has answered as such over its present connection; otherwise null. */
+    @Nullable
+    NodeConnection confirmedLeader() {
+        NodeConnection believed = leader;
+        return believed != null && believed == confirmed.get() && believed.isUp() ? believed : null;
+    }
+
     /** Asks this node first from now on. */
     void prefer(NodeConnection line) {
         leader = line;

@@ -1,5 +1,8 @@
 package io.nemcon.client.group;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallCodec;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.deadlock.WaitNotice;
@@ -212,8 +215,29 @@ public final class RemoteGroup implements GroupChannel {
 
     @Override
     public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
-        byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs);
+        return commitJoined(decide, votesWithinMs, 0);
+    }
+
+    @Override
+    public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+        byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs, startIndex);
         return proposeFor(decide.header().session(), LedgerProtocol.COMMIT_JOINED, request);
+    }
+
+    @Override
+    public CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        return askFor(
+                request.session(),
+                LedgerProtocol.CALLS,
+                CallCodec.encode(request),
+                config.requestTimeout(),
+                CallCodec::decodeAnswer,
+                new CallAnswer.Refused(new Result.SessionEnded(request.session())));
+    }
+
+    @Override
+    public long committedIndex() {
+        return sawIndex.get();
     }
 
     @Override
@@ -229,22 +253,30 @@ public final class RemoteGroup implements GroupChannel {
 
     @Override
     public CompletableFuture<Void> acknowledge(PhaseTwo.Acknowledgement acknowledgement) {
-        return ask(
-                LedgerProtocol.ACKNOWLEDGE, acknowledgement.toBytes(), config.heartbeatTimeout(), RemoteGroup::nothing);
+        return tell(LedgerProtocol.ACKNOWLEDGE, acknowledgement.toBytes(), config.heartbeatTimeout());
     }
 
     @Override
     public CompletableFuture<Void> requestVotes(List<Gtrid> gtrids) {
-        return ask(
-                LedgerProtocol.REQUEST_VOTES,
-                LedgerProtocol.encodeGtrids(gtrids),
-                config.heartbeatTimeout(),
-                RemoteGroup::nothing);
+        return tell(LedgerProtocol.REQUEST_VOTES, LedgerProtocol.encodeGtrids(gtrids), config.heartbeatTimeout());
     }
 
     @Override
     public CompletableFuture<Void> vote(JoinedVote vote) {
-        return ask(LedgerProtocol.VOTE, vote.toBytes(), config.requestTimeout(), RemoteGroup::nothing);
+        return tell(LedgerProtocol.VOTE, vote.toBytes(), config.requestTimeout());
+    }
+
+    /**
+     * Sends a message that the leader asks for again if it is lost. It needs no reply while the way to the leader is
+     * known. Otherwise it is an ordinary request, which finds that way.
+     */
+    private CompletableFuture<Void> tell(int method, byte[] payload, Duration timeout) {
+        NodeConnection leader = nodes.confirmedLeader();
+        if (leader == null || forwarders.isInUse() || (checksIdentity && !expected.isVerified(leader.epoch()))) {
+            return ask(method, payload, timeout, RemoteGroup::nothing);
+        }
+        leader.sendOneWay(LedgerProtocol.SERVICE, method, payload, timeout);
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -369,6 +401,15 @@ public final class RemoteGroup implements GroupChannel {
                     LedgerProtocol.JoinedDecided decided = LedgerProtocol.decodeJoinedDecided(payload);
                     listener.joinedDecided(decided.gtrid(), decided.outcome());
                 }
+                case LedgerProtocol.CALLS_WANTED -> {
+                    LedgerProtocol.CallsWanted wanted = LedgerProtocol.decodeCallsWanted(payload);
+                    listener.callsWanted(wanted.session(), wanted.epoch());
+                }
+                case LedgerProtocol.INSTANCE_WANTED -> {
+                    LedgerProtocol.VotesWanted wanted = LedgerProtocol.decodeVotesWanted(payload);
+                    wanted.gtrids().forEach(gtrid -> listener.instanceWanted(wanted.session(), gtrid));
+                }
+                case LedgerProtocol.FINISHED_WANTED -> listener.finishedWanted();
                 case LedgerProtocol.LOCK_NEWS -> listener.lockNews(LedgerProtocol.decodeLockNews(payload));
                 case LedgerProtocol.WAITS_WANTED -> listener.waitsWanted(WaitCodec.decodeNotice(payload));
                 case LedgerProtocol.WATCH_TOLD -> watches.told(WatchCodec.decodeTold(payload));

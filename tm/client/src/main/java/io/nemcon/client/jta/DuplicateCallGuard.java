@@ -9,7 +9,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
-import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.internal.CallLocks;
 import java.util.List;
@@ -25,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * named after it until the transaction completes, so a duplicate finds the lock taken, whichever instance of the
  * service it reaches. If the lock is lost with its session, the end of that session also aborts the transaction.
  * Thread-safe.
+ *
+ * <p>It serves the calls without a join key, which older releases send and serve. The others get an {@link Admission}.
  */
 final class DuplicateCallGuard {
 
@@ -77,17 +78,12 @@ final class DuplicateCallGuard {
     /**
      * Waits for the lock that proves that a call is not a duplicate.
      *
-     * @throws JoinRefusedException if the lock is not granted. For a duplicate the transaction is also marked for
-     *     rollback, because the caller has missed the response to work that may have been done
+     * @throws JoinRefusedException if the lock is not granted
      */
     void rejectIfDuplicate(LockClaim claim, NemconTransaction transaction, NumberedCall call, String target) {
         Result result = awaitLockResponse(claim, JoinedTransactions.cappedRemainingMs(call.context()));
         if (result instanceof Result.LockTaken) {
-            String reason = target + " was sent twice, by a library or proxy that repeats calls, and its work may have"
-                    + " been done already";
-            transaction.markForRollback(new RollbackCause(Reason.APPLICATION, reason));
-            throw new JoinRefusedException(
-                    Kind.OVER, reason + ": " + transaction + " can only roll back, so repeat the whole transaction");
+            throw JoinRefusals.repeated(transaction, target);
         }
         requireLockHeld(claim, result);
     }

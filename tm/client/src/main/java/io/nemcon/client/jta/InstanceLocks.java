@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * for that transaction while it serves a call, and until the transaction completes if it has written. The list of
  * participants in a call's header detects a second instance sooner, but misses concurrent calls, and older clients and
  * some proxies do not pass it on. If the lock is lost with its session, the transaction is aborted too. Thread-safe.
+ *
+ * <p>It serves the calls without a join key, which older releases send and serve. The others get an {@link Admission}.
  */
 final class InstanceLocks {
 
@@ -96,7 +98,7 @@ final class InstanceLocks {
                 if (result instanceof Result.LockTaken) {
                     transaction.markForRollback(new RollbackCause(
                             Reason.APPLICATION,
-                            "a call back has reached the wrong instance: " + ThreadPropagation.WRONG_INSTANCE_MESSAGE));
+                            "a call back has reached the wrong instance: " + JoinRefusals.WRONG_INSTANCE_MESSAGE));
                 }
             }));
         }

@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.node.host.HostLock;
 import jakarta.transaction.Status;
@@ -43,6 +44,7 @@ final class JoinedCommitDriver implements Terminator {
     private final JoinProtocol protocol;
     private final JoinedLocks locks;
     private final JoinKey joinKey;
+    private final LoggedJoin loggedJoin;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Keeps threads from entering the transaction while idle connections are given back. Taken before the lock. */
@@ -91,12 +93,14 @@ final class JoinedCommitDriver implements Terminator {
         this.deadline = TransactionDeadline.fromNow(context.millisLeft(), environment.host());
         this.entryLock = new HostLock(environment.host());
         this.protocol = new JoinProtocol(session, context.gtrid());
-        this.joinKey = new JoinKey(environment.sessions().joinRequests(), context.joinKey());
+        this.joinKey = new JoinKey(environment.sessions().joinRequests(), context);
+        this.loggedJoin = new LoggedJoin(
+                session, context, deadline, environment.sessions().joinRequests());
         this.transaction = new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, parts -> {
             transactionParts = parts;
             return this;
         });
-        this.locks = new JoinedLocks(session, parts());
+        this.locks = new JoinedLocks(session, parts(), loggedJoin);
     }
 
     NemconTransaction transaction() {
@@ -368,10 +372,16 @@ final class JoinedCommitDriver implements Terminator {
             Step step = steps.remove();
             steps.addAll(
                     step instanceof Step.Announce announce
-                            ? branches.awaitAnnouncement(
-                                    environment.sessions().joinRequests().announce(session, announce.command()))
+                            ? branches.awaitAnnouncement(announce(announce))
                             : branches.executeStep(step));
         }
+    }
+
+    private CompletableFuture<Result> announce(Step.Announce step) {
+        Result refusal = loggedJoin.awaitOrRefusal();
+        return refusal == null
+                ? environment.sessions().joinRequests().announce(session, step.command())
+                : CompletableFuture.completedFuture(refusal);
     }
 
     private void updateStatusAfterVote(BranchCalls calls) {

@@ -10,6 +10,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
+import io.nemcon.core.protocol.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ final class JoinedLocks {
 
     private final SessionId session;
     private final TransactionParts parts;
+    private final LoggedJoin loggedJoin;
 
     /**
      * The lock owner id shared by all threads that serve calls of the transaction. Thread ids would not work: the next
@@ -37,7 +39,8 @@ final class JoinedLocks {
     private final List<LockClaim> openRequests = new CopyOnWriteArrayList<>();
 
     /** Creates the locks of the session that has joined the transaction. */
-    JoinedLocks(SessionId session, TransactionParts parts) {
+    JoinedLocks(SessionId session, TransactionParts parts, LoggedJoin loggedJoin) {
+        this.loggedJoin = loggedJoin;
         this.session = session;
         this.parts = parts;
         this.lockOwnerId = parts.environment().threadLocks().unusedNumber();
@@ -59,6 +62,10 @@ final class JoinedLocks {
                     LockException.Kind.REFUSED,
                     "lock " + missing.get(0).lock() + ": limit tokensMax of " + CommandCodec.TOKENS_MAX
                             + " locks of tx " + gtrid + " reached in this process: lock several names in one call");
+        }
+        Result refusal = loggedJoin.awaitOrRefusal();
+        if (refusal != null) {
+            throw Claiming.refused(missing, refusal);
         }
         LockCommand.AcquireJoined command = new LockCommand.AcquireJoined(
                 gtrid,

@@ -2,7 +2,6 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinRefusedException.Kind;
-import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.JoinRequests;
 import io.nemcon.client.session.JoinedListener;
@@ -16,7 +15,6 @@ import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.text.Plurals;
-import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.internal.PhaseTwo;
 import java.time.Duration;
@@ -88,32 +86,60 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
      */
     JoinedCommitDriver enterTransaction(TransactionContext context) {
         JoinedCommitDriver driver = drivers.get(context.gtrid());
-        if (driver == null) {
-            driver = joinOnce(context);
+        if (driver != null) {
+            return enter(driver, context);
+        } else if (!context.hasJoinKey()) {
+            return enter(joinOnce(context), context);
         }
+        requireJoinable(context);
+        Admission admission = Admission.ofJoin(environment, context);
+        try {
+            return enterTransaction(context, admission);
+        } finally {
+            admission.end(null);
+        }
+    }
+
+    /** Like {@link #enterTransaction(TransactionContext)}, for a call that the leader has admitted. */
+    JoinedCommitDriver enterTransaction(TransactionContext context, Admission admission) {
+        JoinedCommitDriver driver = drivers.compute(context.gtrid(), (gtrid, known) -> {
+            // A driver that is created after the first one has completed would do work that belongs to no transaction.
+            if (known == null && (admission.isTooLate() || admission.place() == 0)) {
+                throw JoinRefusals.completing(gtrid);
+            }
+            JoinedCommitDriver joined =
+                    known == null ? createDriver(context, admission.session(), admission.place()) : known;
+            admission.keepUntilCompleted(joined.transaction());
+            return joined;
+        });
+        environment.workers().startPeriodicChecks();
+        return enter(driver, context);
+    }
+
+    private JoinedCommitDriver createDriver(TransactionContext context, SessionId session, int place) {
+        return new JoinedCommitDriver(
+                this, context.withMillisLeft(cappedRemainingMs(context)), session, place, environment);
+    }
+
+    private JoinedCommitDriver enter(JoinedCommitDriver driver, TransactionContext context) {
         if (!driver.joinKey().accepts(context)) {
             verifyKey(driver, context);
         }
-        if (driver.tryEnterTransaction()) {
-            return driver;
+        if (!driver.tryEnterTransaction()) {
+            throw JoinRefusals.completing(context.gtrid());
         }
-        throw new JoinRefusedException(
-                Kind.OVER,
-                "tx " + context.gtrid()
-                        + " takes no more work here: its commit or rollback has begun, or its work was rolled back");
+        return driver;
     }
 
     /** Has the group check a key other than that of the first call. A repeated join changes nothing. */
     private void verifyKey(JoinedCommitDriver driver, TransactionContext context) {
-        if (!environment.sessions().id().equals(driver.session())) {
-            throw new JoinRefusedException(
-                    Kind.OVER,
-                    "tx " + context.gtrid() + " takes no more work here: the session that joined it has ended");
-        }
-        Result result =
-                requestJoin(context.withMillisLeft(cappedRemainingMs(context))).result();
+        Gtrid gtrid = context.gtrid();
+        Result result = awaitJoin(requests.join(driver.session(), gtrid, context.joinKey()), context)
+                .result();
         if (!(result instanceof Result.Joined)) {
-            throw toJoinRefusal(context.gtrid(), result);
+            throw result instanceof Result.SessionEnded
+                    ? JoinRefusals.sessionEnded(gtrid)
+                    : JoinRefusals.of(gtrid, result);
         }
         driver.joinKey().add(context.joinKey());
     }
@@ -166,7 +192,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         return Math.min(context.millisLeft(), REMAINING_TIME_MAX_MS);
     }
 
-    private JoinedCommitDriver join(TransactionContext context) {
+    /** Refuses a transaction that this process could not take on, before the group learns of it. */
+    void requireJoinable(TransactionContext context) {
         Gtrid gtrid = context.gtrid();
         if (context.millisLeft() == 0) {
             throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " had already timed out when the caller sent it");
@@ -179,15 +206,30 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                     "tx " + gtrid + " can't be joined: limit transactionsMax of " + transactionsMax
                             + " reached (nemcon.transactions-max in Spring Boot)");
         }
-        TransactionContext bounded = context.withMillisLeft(cappedRemainingMs(context));
-        JoinRequests.Joining joining = requestJoin(bounded);
+    }
+
+    /** Joins a transaction without a join key, by an entry of the log. */
+    private JoinedCommitDriver join(TransactionContext context) {
+        Gtrid gtrid = context.gtrid();
+        requireJoinable(context);
+        JoinRequests.Joining joining;
+        try {
+            joining = awaitJoin(requests.join(gtrid), context);
+        } catch (SessionException noSession) {
+            throw JoinRefusals.unanswered(gtrid, noSession);
+        }
         if (joining.result() instanceof Result.Joined joined) {
-            JoinedCommitDriver driver = drivers.computeIfAbsent(
-                    gtrid, of -> new JoinedCommitDriver(this, bounded, joining.session(), joined.place(), environment));
+            JoinedCommitDriver driver =
+                    drivers.computeIfAbsent(gtrid, of -> createDriver(context, joining.session(), joined.place()));
             environment.workers().startPeriodicChecks();
             return driver;
         }
-        throw toJoinRefusal(gtrid, joining.result());
+        throw JoinRefusals.of(gtrid, joining.result());
+    }
+
+    private JoinRequests.Joining awaitJoin(CompletableFuture<JoinRequests.Joining> answer, TransactionContext context) {
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(cappedRemainingMs(context));
+        return JoinRefusals.await(environment.host(), context.gtrid(), answer, timeoutNanos);
     }
 
     /** Returns the session under which this process has joined the transaction; null if it has not. */
@@ -199,9 +241,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
 
     void requireNotDraining(Gtrid gtrid) {
         if (draining.get()) {
-            throw new JoinRefusedException(
-                    Receipt.Kind.STOPPING,
-                    "tx " + gtrid + " can't be joined, because this instance is shutting down: call another instance");
+            throw JoinRefusals.stopping(gtrid);
         }
     }
 
@@ -216,7 +256,8 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         Host host = environment.host();
         long untilNanos = host.nanoTime() + timeout.toNanos();
         try {
-            while ((!joinsInProgress.isEmpty() || !drivers.isEmpty()) && untilNanos - host.nanoTime() > 0) {
+            while ((!joinsInProgress.isEmpty() || requests.hasAdmissions() || !drivers.isEmpty())
+                    && untilNanos - host.nanoTime() > 0) {
                 host.sleep(DRAIN_POLL_NANOS);
             }
         } catch (InterruptedException interrupted) {
@@ -231,45 +272,6 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
             forEach(transaction ->
                     transaction.rollBackAsynchronously(new RollbackCause(Reason.SESSION_ENDED, "it was shut down")));
         }
-    }
-
-    private JoinRequests.Joining requestJoin(TransactionContext context) {
-        String notJoined = "tx " + context.gtrid() + " can't be joined: ";
-        try {
-            return environment
-                    .host()
-                    .await(
-                            requests.join(context.gtrid(), context.joinKey()),
-                            TimeUnit.MILLISECONDS.toNanos(context.millisLeft()));
-        } catch (ExecutionException failed) {
-            boolean refused = failed.getCause() instanceof GroupException known
-                    && known.knowledge() == GroupException.Knowledge.REFUSED;
-            throw new JoinRefusedException(
-                    refused ? Kind.REFUSED : Kind.UNREACHABLE, notJoined + failed.getCause(), failed);
-        } catch (TimeoutException | SessionException unanswered) {
-            throw new JoinRefusedException(Kind.UNREACHABLE, notJoined + unanswered.getMessage(), unanswered);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new JoinRefusedException(Kind.UNREACHABLE, notJoined + "the thread was interrupted", interrupted);
-        }
-    }
-
-    private static JoinRefusedException toJoinRefusal(Gtrid gtrid, Result result) {
-        String notJoined = "tx " + gtrid + " can't be joined: ";
-        if (result instanceof Result.Decided decided) {
-            return new JoinRefusedException(
-                    Kind.OVER,
-                    notJoined
-                            + (decided.outcome() == Outcome.FORGOTTEN
-                                    ? "this process's group does not know it: it ended long ago, or belongs to"
-                                            + " another group"
-                                    : "it is " + decided.outcome() + " already"));
-        } else if (result instanceof Result.NotApplicable) {
-            return JoinKey.refusal(gtrid);
-        } else if (result instanceof Result.Refused refusal) {
-            return new JoinRefusedException(Kind.REFUSED, notJoined + refusal.why());
-        }
-        return new JoinRefusedException(Kind.UNREACHABLE, notJoined + "the group answered " + result);
     }
 
     @Override

@@ -54,6 +54,10 @@ final class LocalCommitDriver {
     private final CommitProtocol protocol;
     private final BranchCalls branches;
     private final boolean propagated;
+
+    /** The start index that the transaction's calls have carried; 0 if they had none. */
+    private final long startIndex;
+
     private final TransactionLocks locks;
     private final LastResource lastResource;
 
@@ -109,9 +113,13 @@ final class LocalCommitDriver {
         this.branches = new BranchCalls(protocol, parts, description, statusListener);
         // Completion has begun, so the transaction can no longer be propagated after this read.
         this.propagated = parts.transaction().isPropagated();
+        this.startIndex = propagated ? parts.transaction().joinKey().startIndex() : 0;
         if (propagated) {
             protocol.markPropagated();
-            branches.enableImmediateReports(); // A joined process may hold locks for the transaction.
+        }
+        if (propagated && startIndex == 0) {
+            // A joined process may hold locks for the transaction, and an older leader does not ask for the report.
+            branches.enableImmediateReports();
         }
     }
 
@@ -391,7 +399,7 @@ final class LocalCommitDriver {
         statusListener.accept(commits ? Status.STATUS_PREPARED : Status.STATUS_ROLLING_BACK);
         boolean needsJoinedVotes = propagated && commits;
         CompletableFuture<Result> response = needsJoinedVotes
-                ? slot.decideWithJoined(command, deadline.expiresAtNanos())
+                ? slot.decideWithJoined(command, deadline.expiresAtNanos(), startIndex)
                 : reportLastResourceAfterAbort(command, slot.decideAwaited(command));
         long timeoutNanos = Math.max(deadline.nanosLeft(), DECISION_WAIT_MIN_NANOS)
                 + (needsJoinedVotes ? JOINED_VOTES_GRACE_NANOS : 0);

@@ -195,7 +195,7 @@ final class LocalTerminator implements Terminator {
     @Override
     public synchronized JoinKey joinKey() {
         if (joinKey == null) {
-            joinKey = new JoinKey(parts.environment().sessions().joinRequests(), slot.joinKey());
+            joinKey = new JoinKey(parts.environment().sessions().joinRequests(), slot.gtrid(), slot.joinKey());
         }
         return joinKey;
     }

@@ -145,11 +145,11 @@ public class NemconTransaction implements Transaction {
      */
     TransactionContext propagate() {
         branches.requireTwoPhaseBranches();
+        TransactionContext context = joinKey().toSend();
         // Set before the check, because the completing thread reads it once completion has begun.
         propagated = true;
         requireOpen("it can't be propagated to another service");
-        long key = joinKey().toSend();
-        return new TransactionContext(gtrid, Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())), key);
+        return context.withMillisLeft(Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
     }
 
     JoinKey joinKey() {

@@ -6,10 +6,9 @@ import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.internal.ServiceCallGuard;
+import io.nemcon.client.session.JoinRequests;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.Answer;
-import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -117,23 +116,19 @@ final class OutgoingCalls {
             checkedServices.put(service, mustJoin);
             pendingJoinChecks = CompletableFuture.allOf(pendingJoinChecks, checked);
         }
-        environment.sessions().joinRequests().describe(transaction.gtrid()).whenComplete((answer, failure) -> {
-            try {
-                if (answer instanceof Answer.TransactionDetail known
-                        && known.info().outcome() == Outcome.PENDING) {
-                    evaluateJoinCheck(
-                            service,
-                            mustJoin,
-                            known.joined().stream()
-                                    .map(Answer.JoinedSession::session)
-                                    .toList());
-                } else if (answer == null) {
-                    warnOnce(service, "the group did not answer whether it has joined");
-                }
-            } finally {
-                checked.complete(null);
-            }
-        });
+        JoinRequests requests = environment.sessions().joinRequests();
+        requests.listJoins(transaction.gtrid(), transaction.joinKey().startIndex())
+                .whenComplete((joins, failure) -> {
+                    try {
+                        if (failure == null) {
+                            joins.ifPresent(sessions -> evaluateJoinCheck(service, mustJoin, sessions));
+                        } else {
+                            warnOnce(service, "the group did not answer whether it has joined");
+                        }
+                    } finally {
+                        checked.complete(null);
+                    }
+                });
     }
 
     /**
@@ -154,7 +149,7 @@ final class OutgoingCalls {
             certain = withoutReceipt.isEmpty() && !servedCallback && !(transaction instanceof JoinedTransaction);
         }
         if (!mustJoin || !certain) {
-            warnOnce(service, "the group has logged no join that belongs to that call");
+            warnOnce(service, "the group knows no join that belongs to that call");
             return;
         }
         String reason = service + " has not joined the transaction, so whatever it did is committed independently. "
@@ -269,7 +264,7 @@ final class OutgoingCalls {
             if (receipt.asksForAnotherInstance()) {
                 String reason = receipt.kind() == Receipt.Kind.STOPPING
                         ? "a service has refused a call because it is shutting down, and no other instance was reached"
-                        : "a service has refused a call: " + ThreadPropagation.WRONG_INSTANCE_MESSAGE;
+                        : "a service has refused a call: " + JoinRefusals.WRONG_INSTANCE_MESSAGE;
                 transaction.markForRollback(new RollbackCause(Reason.APPLICATION, reason));
                 LOG.warn("{} can only roll back: {}", transaction, reason);
             }

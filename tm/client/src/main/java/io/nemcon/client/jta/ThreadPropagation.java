@@ -6,7 +6,6 @@ import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Propagation;
-import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.LockClaim;
@@ -18,6 +17,7 @@ import io.nemcon.core.protocol.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +28,6 @@ import org.slf4j.LoggerFactory;
 final class ThreadPropagation implements Propagation {
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadPropagation.class);
-
-    static final String WRONG_INSTANCE_MESSAGE =
-            "another instance of that service has work in the transaction, and the two would"
-                    + " not see each other's changes. Send all calls of a transaction to the same instance: use a load"
-                    + " balancer that Nemcon supports, or let your proxy hash on the header " + ServiceCall.ID_HEADER;
 
     private final Environment environment;
     private final Duration closeTimeout;
@@ -49,12 +44,12 @@ final class ThreadPropagation implements Propagation {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable ServedCall> servedCall = new ThreadLocal<>();
 
-    /**
-     * The incoming call that a thread serves.
-     *
-     * @param lockName the lock that detects duplicates of the call; null if the call has no number
-     */
-    private record ServedCall(@Nullable LockName lockName) {}
+    /** The incoming call that a thread serves. */
+    private record ServedCall(@Nullable Gtrid gtrid, long number, String target) {
+
+        /** Stands for all calls that have no number. */
+        static final ServedCall UNNUMBERED = new ServedCall(null, 0, "");
+    }
 
     /** The transactions that began in this process and were propagated, so that a service may call back in them. */
     private final Map<Gtrid, NemconTransaction> propagatedTransactions = new ConcurrentHashMap<>();
@@ -90,7 +85,11 @@ final class ThreadPropagation implements Propagation {
         TransactionContext context = require();
         if (!(transaction instanceof JoinedTransaction)
                 && transaction.outgoingCalls().noteFirstCall()) {
-            instanceLocks.lockForCallbacks(transaction);
+            if (context.hasJoinKey()) {
+                Admission.describeCaller(environment, transaction, context);
+            } else {
+                instanceLocks.lockForCallbacks(transaction);
+            }
         }
         return transaction.outgoingCalls().beginCall(context);
     }
@@ -121,27 +120,30 @@ final class ThreadPropagation implements Propagation {
     @Override
     public JoinedScope join(TransactionContext context) {
         ServedCall before = servedCall.get();
-        ThreadScope scope = enterTransaction(context, before == null ? new ServedCall(null) : before);
+        ThreadScope scope = enterTransaction(context, before == null ? ServedCall.UNNUMBERED : before, null);
         if (scope.transaction().outgoingCalls().hasServedNumberedCall()) {
-            reacquireInstanceLock(scope);
+            keepOtherInstancesOut(scope);
         }
         return scope;
     }
 
-    /**
-     * Takes the service's instance lock again, because a call's work may continue on another thread after the call's
-     * own thread has released the lock.
-     */
-    private void reacquireInstanceLock(ThreadScope scope) {
-        Gtrid gtrid = scope.context().gtrid();
+    /** A call's work may continue on another thread after the call's own thread has let other instances in. */
+    private void keepOtherInstancesOut(ThreadScope scope) {
+        TransactionContext context = scope.context();
         try {
-            InstanceLocks.InstanceLock instance = instanceLocks.requestLock(gtrid, false);
+            if (context.hasJoinKey()) {
+                SessionId self = Objects.requireNonNullElse(
+                        sessionIn(context.gtrid()), context.gtrid().session());
+                Admission admission = Admission.ofContinuedCall(environment, context, self);
+                admission.keepUntilCompleted(scope.transaction());
+                scope.setFinalCleanup(() -> admission.end(scope.transaction()));
+                return;
+            }
+            InstanceLocks.InstanceLock instance = instanceLocks.requestLock(context.gtrid(), false);
             if (instance != null) {
                 scope.setFinalCleanup(() -> instance.releaseUnlessWritten(scope.transaction()));
-                if (!instance.awaitGrant(scope.context())) {
-                    throw new JoinRefusedException(
-                            JoinRefusedException.Kind.OVER,
-                            "tx " + gtrid + " can't go on here: " + WRONG_INSTANCE_MESSAGE);
+                if (!instance.awaitGrant(context)) {
+                    throw JoinRefusals.continuedAtWrongInstance(context.gtrid());
                 }
             }
         } catch (JoinRefusedException refused) {
@@ -161,18 +163,30 @@ final class ThreadPropagation implements Propagation {
     public JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
         List<Participant> known = ServiceCall.parseParticipants(participants, call);
         rejectIfWrongInstance(call.context().gtrid(), known);
-        ThreadScope scope = lockCallAndEnterTransaction(call, target);
+        ServedCall served = new ServedCall(call.context().gtrid(), call.number(), target);
+        ThreadScope scope;
+        if (served.equals(servedCall.get())) {
+            scope = enterTransaction(call.context(), served, null); // The request is passing through a second filter.
+        } else if (call.context().hasJoinKey()) {
+            scope = admitCallAndEnterTransaction(call, served);
+        } else {
+            scope = lockCallAndEnterTransaction(call, served);
+        }
         scope.setServedCall(call, known);
         return scope;
     }
 
+    /** Returns the session under which this process has begun or joined the transaction; null if it has done neither. */
+    private @Nullable SessionId sessionIn(Gtrid gtrid) {
+        return propagatedTransactions.containsKey(gtrid) ? gtrid.session() : joinedTransactions.joinedSessionOf(gtrid);
+    }
+
     /**
-     * Refuses a call that belongs to another instance of this service. Runs before the coordinator logs anything for
+     * Refuses a call that belongs to another instance of this service. Runs before the coordinator learns of
      * the call, so that the caller can send it elsewhere.
      */
     private void rejectIfWrongInstance(Gtrid gtrid, List<Participant> known) {
-        NemconTransaction transaction = propagatedTransactions.get(gtrid);
-        SessionId self = transaction == null ? joinedTransactions.joinedSessionOf(gtrid) : gtrid.session();
+        SessionId self = sessionIn(gtrid);
         if (self == null) {
             joinedTransactions.requireNotDraining(gtrid);
         }
@@ -180,16 +194,9 @@ final class ThreadPropagation implements Propagation {
                 known.stream().filter(one -> !one.session().equals(self)).toList();
         ServiceIdentity identity = environment.identity();
         if (others.stream().anyMatch(identity::isWritingInstance)) {
-            throw wrongInstanceException(gtrid);
+            throw JoinRefusals.wrongInstance(gtrid, identity);
         }
         others.forEach(other -> identity.resourceSharedWithUnnamedService(other).ifPresent(this::warnOfSharedResource));
-    }
-
-    private JoinRefusedException wrongInstanceException(Gtrid gtrid) {
-        return new JoinRefusedException(
-                Receipt.Kind.MISDIRECTED,
-                "tx " + gtrid + " has reached a second instance of '"
-                        + environment.identity().name() + "': " + WRONG_INSTANCE_MESSAGE);
     }
 
     private void warnOfSharedResource(ResourceName resource) {
@@ -203,21 +210,42 @@ final class ThreadPropagation implements Propagation {
         }
     }
 
-    private ThreadScope lockCallAndEnterTransaction(NumberedCall call, String target) {
-        LockName lock = DuplicateCallGuard.lockNameOf(call, target);
-        ServedCall served = new ServedCall(lock);
-        if (served.equals(servedCall.get())) {
-            return enterTransaction(call.context(), served); // The same request is passing through a second filter.
+    private ThreadScope admitCallAndEnterTransaction(NumberedCall call, ServedCall served) {
+        TransactionContext context = call.context();
+        requireNoOtherTransaction(context.gtrid());
+        SessionId self = sessionIn(context.gtrid());
+        if (self == null) {
+            joinedTransactions.requireJoinable(context);
         }
+        Admission admission = Admission.ofCall(environment, call, served.target(), self);
+        ThreadScope scope;
+        try {
+            scope = enterTransaction(context, served, admission);
+        } catch (RuntimeException | Error refused) {
+            admission.end(null);
+            throw refused;
+        }
+        scope.setFinalCleanup(() -> admission.end(scope.transaction()));
+        if (admission.isRepeat()) {
+            try (scope) {
+                throw JoinRefusals.repeated(scope.transaction(), served.target());
+            }
+        }
+        return scope;
+    }
+
+    private ThreadScope lockCallAndEnterTransaction(NumberedCall call, ServedCall served) {
+        String target = served.target();
+        LockName lock = DuplicateCallGuard.lockNameOf(call, target);
         Gtrid gtrid = call.context().gtrid();
-        boolean joins = !propagatedTransactions.containsKey(gtrid) && joinedTransactions.joinedSessionOf(gtrid) == null;
+        boolean joins = sessionIn(gtrid) == null;
         InstanceLocks.InstanceLock instance = instanceLocks.requestLock(gtrid, true);
         LockClaim claim = null;
         ThreadScope scope = null;
         boolean admitted = false;
         try {
             claim = callGuard.requestLocks(List.of(lock), false, joins);
-            scope = enterTransaction(call.context(), served);
+            scope = enterTransaction(call.context(), served, null);
             callGuard.rejectIfDuplicate(claim, scope.transaction(), call, target);
             if (instance != null) {
                 awaitInstanceLock(instance, scope, claim, call);
@@ -244,7 +272,7 @@ final class ThreadPropagation implements Propagation {
             InstanceLocks.InstanceLock instance, ThreadScope scope, LockClaim claimOfCall, NumberedCall call) {
         if (!instance.awaitGrant(call.context())) {
             callGuard.releaseAndWait(claimOfCall, call);
-            throw wrongInstanceException(call.context().gtrid());
+            throw JoinRefusals.wrongInstance(call.context().gtrid(), environment.identity());
         }
         scope.setFinalCleanup(() -> instance.releaseUnlessWritten(scope.transaction()));
     }
@@ -254,15 +282,22 @@ final class ThreadPropagation implements Propagation {
         return servedCall.get() != null;
     }
 
-    private ThreadScope enterTransaction(TransactionContext context, ServedCall served) {
+    private void requireNoOtherTransaction(Gtrid gtrid) {
         NemconTransaction current = threadTransactions.current();
-        if (current != null && !current.gtrid().equals(context.gtrid())) {
+        if (current != null && !current.gtrid().equals(gtrid)) {
             throw new IllegalStateException(
-                    "the thread has " + current + ", so it can't join tx " + context.gtrid() + ": suspend it first");
+                    "the thread has " + current + ", so it can't join tx " + gtrid + ": suspend it first");
         }
+    }
+
+    /** @param admission null unless the leader has just admitted a numbered call */
+    private ThreadScope enterTransaction(TransactionContext context, ServedCall served, @Nullable Admission admission) {
+        requireNoOtherTransaction(context.gtrid());
         NemconTransaction begunHere = propagatedTransactions.get(context.gtrid());
         if (begunHere == null) {
-            JoinedCommitDriver driver = joinedTransactions.enterTransaction(context);
+            JoinedCommitDriver driver = admission == null
+                    ? joinedTransactions.enterTransaction(context)
+                    : joinedTransactions.enterTransaction(context, admission);
             return openScope(context, driver.transaction(), served, driver::leaveTransaction);
         }
         if (begunHere.isCompleted()) {
@@ -270,6 +305,9 @@ final class ThreadPropagation implements Propagation {
         }
         if (!begunHere.joinKey().accepts(context)) {
             throw JoinKey.refusal(context.gtrid());
+        }
+        if (admission != null) {
+            admission.keepUntilCompleted(begunHere);
         }
         begunHere.outgoingCalls().markCallbackServed();
         return openScope(context, begunHere, served, () -> {});

@@ -151,7 +151,8 @@ public final class Claiming {
         }
     }
 
-    private static LockException refused(List<LockWant> wants, Result result) {
+    /** Explains a result with which the group has refused these locks. */
+    public static LockException refused(List<LockWant> wants, Result result) {
         if (result instanceof Result.LockDeadlock deadlock) {
             return new LockException(LockException.Kind.DEADLOCK, names(wants) + ": deadlock: " + deadlock.cycle());
         } else if (result instanceof Result.Refused refused) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One session of this process: its lease, the numbers given out under it, its claims on locks, and whether it has
@@ -46,6 +47,9 @@ final class ClientSession {
 
     private volatile boolean ended;
 
+    /** Created on first use. Guarded by this. */
+    private @Nullable ServiceSession service;
+
     ClientSession(SessionId id, GroupId group, int incarnation, JoinSecret secret, Lease lease, int transactionsMax) {
         this.id = id;
         this.group = group;
@@ -61,6 +65,13 @@ final class ClientSession {
 
     JoinSecret secret() {
         return secret;
+    }
+
+    synchronized ServiceSession service(Sessions sessions) {
+        if (service == null) {
+            service = new ServiceSession(sessions, this);
+        }
+        return service;
     }
 
     Lease lease() {

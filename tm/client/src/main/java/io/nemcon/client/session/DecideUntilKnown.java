@@ -39,10 +39,22 @@ final class DecideUntilKnown {
      */
     private volatile @Nullable Long votesUntilNanos;
 
+    /** See {@link TransactionSlot#decideWithJoined}. */
+    private final long startIndex;
+
     private boolean warned;
 
+    DecideUntilKnown(Sessions sessions, ClientSession session, SessionCommand.Decide command) {
+        this(sessions, session, command, null, 0);
+    }
+
     DecideUntilKnown(
-            Sessions sessions, ClientSession session, SessionCommand.Decide command, @Nullable Long votesUntilNanos) {
+            Sessions sessions,
+            ClientSession session,
+            SessionCommand.Decide command,
+            @Nullable Long votesUntilNanos,
+            long startIndex) {
+        this.startIndex = startIndex;
         this.votesUntilNanos = votesUntilNanos;
         this.sessions = sessions;
         this.session = session;
@@ -83,7 +95,7 @@ final class DecideUntilKnown {
             return sessions.group().propose(decide);
         }
         long leftMs = TimeUnit.NANOSECONDS.toMillis(untilNanos - sessions.host().nanoTime());
-        return sessions.group().commitJoined(decide, Math.max(0, leftMs));
+        return sessions.group().commitJoined(decide, Math.max(0, leftMs), startIndex);
     }
 
     private void onResult(Result result) {

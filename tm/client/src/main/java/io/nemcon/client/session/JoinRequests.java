@@ -1,17 +1,20 @@
 package io.nemcon.client.session;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockCommand;
+import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.internal.PhaseTwo;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Requests about transactions that other processes began. Thread-safe; futures fail as the channel's do. */
@@ -35,21 +38,45 @@ public final class JoinRequests {
         return sessions.joinKeys().isKnownToAll();
     }
 
-    /** Joins under the current session, without a key. */
-    public CompletableFuture<Joining> join(Gtrid gtrid) throws SessionException {
-        return join(gtrid, JoinSecret.NO_KEY);
+    /** Returns the index of an entry of the group's log that is committed by now. */
+    public long committedIndex() {
+        return sessions.group().committedIndex();
     }
 
-    /** Joins under the current session. The result is NotApplicable if the group does not accept the key. */
-    public CompletableFuture<Joining> join(Gtrid gtrid, long key) throws SessionException {
-        ClientSession session = sessions.succession().alive();
-        Command join = new Command.FromSession(session.header(), new SessionCommand.Join(gtrid, key));
-        return sessions.group().propose(join).thenApply(result -> {
-            if (result instanceof Result.SessionEnded) {
+    /** Returns the current session's part in calls of services. */
+    public ServiceSession service() throws SessionException {
+        return sessions.succession().alive().service(sessions);
+    }
+
+    /** Whether a call waits for its admission, or a joined transaction has not completed. */
+    public boolean hasAdmissions() {
+        return sessions.succession().current().service(sessions).hasJoinedOthers();
+    }
+
+    /** Asks the leader to admit a call. */
+    public CompletableFuture<CallAnswer> admit(CallRequest.Admit request) {
+        return sessions.group().askAboutCalls(request).thenApply(answer -> {
+            ClientSession session = sessions.succession().find(request.session());
+            if (session != null && answer.equals(new CallAnswer.Refused(new Result.SessionEnded(session.id())))) {
                 sessions.succession().ended(session);
             }
-            return new Joining(session.id(), result);
+            return answer;
         });
+    }
+
+    /** Logs a join under the current session, without a key. */
+    public CompletableFuture<Joining> join(Gtrid gtrid) throws SessionException {
+        return join(sessions.succession().alive().id(), gtrid, JoinSecret.NO_KEY);
+    }
+
+    /** Logs a join of one of this process's sessions. The result is NotApplicable if the key is not accepted. */
+    public CompletableFuture<Joining> join(SessionId id, Gtrid gtrid, long key) {
+        ClientSession session = sessions.succession().find(id);
+        if (session == null) {
+            return CompletableFuture.completedFuture(new Joining(id, new Result.SessionEnded(id)));
+        }
+        return sessions.request(session, new SessionCommand.Join(gtrid, key))
+                .thenApply(result -> new Joining(id, result));
     }
 
     /** Like {@link TransactionSlot#announce}, for a session that has joined the transaction. */
@@ -109,9 +136,36 @@ public final class JoinRequests {
         return sessions.channelClosed();
     }
 
-    /** Asks what the group knows of a transaction, such as the sessions that have joined it. */
+    /** Asks what the ledger knows of a transaction, such as its unfinished branches. */
     public CompletableFuture<Answer> describe(Gtrid gtrid) {
         return sessions.group().query(new Query.Transaction(gtrid));
+    }
+
+    /**
+     * Asks which sessions have joined a transaction. The answer is empty if the transaction can't commit any more.
+     *
+     * @param startIndex see {@link CallRequest}; 0 if the transaction's joins are logged before their work
+     */
+    public CompletableFuture<Optional<List<SessionId>>> listJoins(Gtrid gtrid, long startIndex) {
+        if (startIndex == 0) {
+            return describe(gtrid).thenApply(JoinRequests::joinsOf);
+        }
+        return sessions.group()
+                .askAboutCalls(new CallRequest.ListJoins(sessions.id(), gtrid, startIndex))
+                .thenCompose(answer -> answer instanceof CallAnswer.NotYet
+                        ? listJoins(gtrid, startIndex)
+                        : CompletableFuture.completedFuture(
+                                answer instanceof CallAnswer.Joins joins
+                                        ? Optional.of(joins.sessions())
+                                        : Optional.empty()));
+    }
+
+    private static Optional<List<SessionId>> joinsOf(Answer answer) {
+        return answer instanceof Answer.TransactionDetail known && known.info().outcome() == Outcome.PENDING
+                ? Optional.of(known.joined().stream()
+                        .map(Answer.JoinedSession::session)
+                        .toList())
+                : Optional.empty();
     }
 
     /** Asks what became of these transactions. */

@@ -108,6 +108,27 @@ final class SessionNotifications implements GroupNews {
     }
 
     @Override
+    public void callsWanted(SessionId id, long epoch) {
+        ClientSession session = sessions.succession().find(id);
+        if (session != null) {
+            session.service(sessions).onCallsWanted(epoch);
+        }
+    }
+
+    @Override
+    public void instanceWanted(SessionId id, Gtrid gtrid) {
+        ClientSession session = sessions.succession().find(id);
+        if (session != null) {
+            session.service(sessions).onInstanceWanted(gtrid);
+        }
+    }
+
+    @Override
+    public void finishedWanted() {
+        sessions.reportNow(List.of());
+    }
+
+    @Override
     public void waitsWanted(WaitNotice notice) {
         waits.accept(notice);
     }

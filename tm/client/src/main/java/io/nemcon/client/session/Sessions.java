@@ -354,7 +354,8 @@ public final class Sessions implements AutoCloseable {
                 awaitOpenOnes(CLOSE_STEP);
             }
         }
-        await(CompletableFuture.allOf(reports.drain(), deciders.drain(), positions.send()));
+        CompletableFuture<Result> withdrawn = succession.current().service(this).withdraw();
+        await(CompletableFuture.allOf(reports.drain(), deciders.drain(), positions.send(), withdrawn));
         await(incidents.drain());
         ClientSession last = succession.current();
         if (!last.ended()) {

@@ -180,7 +180,7 @@ public final class TransactionSlot extends NumberWindow.Slot {
      * a thread that must not block.
      */
     public CompletableFuture<Result> decide(SessionCommand.Decide command) {
-        return send(new DecideUntilKnown(sessions, session, command, null));
+        return send(new DecideUntilKnown(sessions, session, command));
     }
 
     /**
@@ -194,9 +194,12 @@ public final class TransactionSlot extends NumberWindow.Slot {
     /**
      * Like {@link #decide}, for a commit of a transaction that other sessions may have joined. The leader first asks
      * them for their votes, until this time by the host's clock.
+     *
+     * @param startIndex the one that the transaction's calls have carried; 0 if they had none
      */
-    public CompletableFuture<Result> decideWithJoined(SessionCommand.Decide command, long votesUntilNanos) {
-        return send(new DecideUntilKnown(sessions, session, command, votesUntilNanos));
+    public CompletableFuture<Result> decideWithJoined(
+            SessionCommand.Decide command, long votesUntilNanos, long startIndex) {
+        return send(new DecideUntilKnown(sessions, session, command, votesUntilNanos, startIndex));
     }
 
     private static CompletableFuture<Result> send(DecideUntilKnown decide) {

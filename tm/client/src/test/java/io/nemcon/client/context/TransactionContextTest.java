@@ -51,13 +51,19 @@ class TransactionContextTest {
 
     @Test
     void theJoinKeyIsInTheHeaderButInNoMessage() {
-        TransactionContext context = new TransactionContext(GTRID, 999_999_999_999_999L, 0xfedc_ba98_7654_3210L);
-        String header = context.toHeader();
-        assertThat(header).contains("fedcba9876543210").hasSizeLessThanOrEqualTo(TransactionContext.HEADER_LENGTH_MAX);
+        TransactionContext context =
+                new TransactionContext(GTRID, 999_999_999_999_999L, 0xfedc_ba98_7654_3210L, Long.MAX_VALUE);
+        String header = new NumberedCall(context, 1).transactionHeader();
+        String key = Long.toUnsignedString(context.joinKey(), 36);
+        assertThat(key).hasSize(13);
+        assertThat(header).contains(key).hasSizeLessThanOrEqualTo(TransactionContext.HEADER_LENGTH_MAX);
         assertThat(TransactionContext.parse(header)).isEqualTo(context);
 
-        assertThat(context.toString()).doesNotContain("fedcba", Long.toString(context.joinKey()));
-        assertThatThrownBy(() -> TransactionContext.parse(header + "x")).hasMessageNotContaining("fedc");
+        assertThat(context.toString()).doesNotContain(key, Long.toString(context.joinKey()));
+        assertThatThrownBy(() -> TransactionContext.parse(header + "x")).hasMessageNotContaining(key.substring(0, 4));
+        assertThatThrownBy(() -> TransactionContext.parse(header.replace(key, "z".repeat(13))))
+                .isInstanceOf(JoinRefusedException.class)
+                .hasNoCause();
     }
 
     @Test

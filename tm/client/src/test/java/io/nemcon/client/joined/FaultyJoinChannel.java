@@ -1,10 +1,9 @@
 package io.nemcon.client.joined;
 
+import io.nemcon.core.calls.CallAnswer;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Outcome;
-import io.nemcon.core.protocol.Result;
-import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.ForwardingGroupChannel;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.GroupNews;
@@ -55,9 +54,9 @@ final class FaultyJoinChannel extends ForwardingGroupChannel {
     }
 
     @Override
-    public CompletableFuture<Result> propose(Command command) {
-        CompletableFuture<Result> result = super.propose(command);
-        boolean isJoin = command instanceof Command.FromSession from && from.body() instanceof SessionCommand.Join;
+    public CompletableFuture<CallAnswer> askAboutCalls(CallRequest request) {
+        CompletableFuture<CallAnswer> result = super.askAboutCalls(request);
+        boolean isJoin = request instanceof CallRequest.Admit;
         return isJoin ? result.thenCombine(joinResponseGate(nextJoinIndex()), (answer, open) -> answer) : result;
     }
 

@@ -152,12 +152,13 @@ class JoinedTransactionsTest {
         callService(stock, genuine, scope -> enlist(stock, "shelf", shelf));
 
         for (long key : new long[] {0, genuine.joinKey() + 1}) {
-            TransactionContext guessed = new TransactionContext(genuine.gtrid(), genuine.millisLeft(), key);
+            TransactionContext guessed = new TransactionContext(
+                    genuine.gtrid(), genuine.millisLeft(), key, key == 0 ? 0 : genuine.startIndex());
             for (Nemcon process : List.of(stock, mail, app)) {
                 assertThatThrownBy(() -> callService(process, guessed, JoinedScope::setRollbackOnly))
                         .isInstanceOf(JoinRefusedException.class)
                         .hasMessageContaining("lacks its join key")
-                        .hasMessageNotContaining(Long.toHexString(genuine.joinKey()));
+                        .hasMessageNotContaining(Long.toUnsignedString(genuine.joinKey(), 36));
             }
         }
         app.transactionManager().commit();

@@ -58,13 +58,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests what a caller can rely on when it calls services in a transaction. Each process is represented by a separate
  * client of one coordinator node.
  */
+@ParameterizedClass
+@EnumSource(CallKind.class)
 class ServiceCallGuaranteesTest {
 
     private static final ResourceName SHELF = new ResourceName("shelf");
@@ -75,6 +80,10 @@ class ServiceCallGuaranteesTest {
     private final FakeBranch shelf = new FakeBranch("shelf");
     private final List<String> events = new CopyOnWriteArrayList<>();
     private boolean proxyRemovesParticipantsHeader;
+
+    @Parameter
+    CallKind kind;
+
     private LedgerNode node;
     private Nemcon orders;
     private Nemcon stock;
@@ -85,6 +94,7 @@ class ServiceCallGuaranteesTest {
                 Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);
+        kind.prepare(node);
         orders = openClient("orders", UnaryOperator.identity());
         stock = startServiceInstance("stock");
     }
@@ -372,7 +382,7 @@ class ServiceCallGuaranteesTest {
             return events.add("rolled back");
         }));
 
-        assertThat(events).containsExactly("unanswered", "rolled back");
+        assertThat(events).endsWith("rolled back").hasSize(kind == CallKind.WITH_JOIN_KEY ? 1 : 2);
     }
 
     private Nemcon startNamedStockInstance(String name, String database) throws Exception {
@@ -525,7 +535,7 @@ class ServiceCallGuaranteesTest {
      * expected counts.
      */
     @Test
-    void twoCalledServicesCostThreeLogEntriesAndFifteenRequests() throws Exception {
+    void twoCalledServicesCostOneLogEntryOrThreeWithoutJoinKeys() throws Exception {
         List<String> requests = new CopyOnWriteArrayList<>();
         Nemcon caller = startServiceInstance("caller", channel -> recordingChannel(channel, requests));
         List<Nemcon> services = List.of(
@@ -547,9 +557,9 @@ class ServiceCallGuaranteesTest {
                     caller.transactionManager().commit();
 
                     assertThat(node.appliedIndex() - indexBefore)
-                            .as("two joins and the decision")
-                            .isEqualTo(3);
-                    assertThat(requests).hasSizeLessThanOrEqualTo(15);
+                            .as("the decision, and without a key two joins")
+                            .isEqualTo(kind == CallKind.WITH_JOIN_KEY ? 1 : 3);
+                    assertThat(requests).hasSizeLessThanOrEqualTo(kind == CallKind.WITH_JOIN_KEY ? 9 : 15);
                 });
     }
 

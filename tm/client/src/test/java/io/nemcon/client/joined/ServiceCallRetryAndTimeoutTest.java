@@ -30,18 +30,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests duplicate service calls and timeouts, with a caller and two service instances that share one coordinator node.
  */
+@ParameterizedClass
+@EnumSource(CallKind.class)
 class ServiceCallRetryAndTimeoutTest {
 
     private static final String TAKE_ENDPOINT = "POST /take";
 
     @TempDir
     Path folder;
+
+    @Parameter
+    CallKind kind;
 
     private LedgerNode node;
     private Nemcon caller;
@@ -55,6 +63,7 @@ class ServiceCallRetryAndTimeoutTest {
                 Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);
+        kind.prepare(node);
         caller = openClient("caller");
         firstInstance = openClient("first");
         secondInstance = openClient("second");
@@ -125,7 +134,7 @@ class ServiceCallRetryAndTimeoutTest {
     void commitReleasesDeduplicationLockAndLateDuplicateCallIsStillRefused() throws Exception {
         NumberedCall call = new NumberedCall(begin(), 1);
         serveCall(firstInstance, call, TAKE_ENDPOINT);
-        assertThat(callDeduplicationLocks()).hasSize(1);
+        assertThat(callDeduplicationLocks()).hasSize(kind == CallKind.WITH_JOIN_KEY ? 0 : 1);
         transactions.commit();
 
         await().until(() -> callDeduplicationLocks().isEmpty());

@@ -1,5 +1,6 @@
 package io.nemcon.core.commit;
 
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
@@ -52,6 +53,10 @@ public final class JoinedVotes {
         }
     }
 
+    public List<SessionId> joinedSessions() {
+        return joinedSessions;
+    }
+
     public List<SessionId> sessionsWithoutVote() {
         return joinedSessions.stream()
                 .filter(session -> !votes.containsKey(session))
@@ -79,7 +84,7 @@ public final class JoinedVotes {
             return null;
         }
         List<DecidedBranch> branches = preparedBranches();
-        return branches.size() > CommandCodec.BRANCHES_MAX
+        return branches.size() > CommandCodec.BRANCHES_MAX || haveSameId(branches)
                 ? abortDecision(Reason.LIMIT_REACHED)
                 : new SessionCommand.Decide(
                         ownerCommitRequest.gtrid(),
@@ -88,6 +93,12 @@ public final class JoinedVotes {
                         branches,
                         joinedSessions,
                         ownerCommitRequest.tokens());
+    }
+
+    /** Two sessions can get the same branch numbers if only one of them has joined with the transaction's key. */
+    private boolean haveSameId(List<DecidedBranch> branches) {
+        Gtrid gtrid = ownerCommitRequest.gtrid();
+        return branches.stream().map(branch -> branch.id(gtrid)).distinct().count() < branches.size();
     }
 
     /**

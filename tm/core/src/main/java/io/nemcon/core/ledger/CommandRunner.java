@@ -1,6 +1,5 @@
 package io.nemcon.core.ledger;
 
-import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.check.Invariant;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
@@ -89,25 +88,15 @@ final class CommandRunner implements Command.Visitor<Result> {
         new JoinKeys(ledger).watch(() -> ledger.sessions.end(session, command.reason(), ledger.timeMs, ledger.index));
         ledger.emit(new Effect.SessionEnded(session.id, command.reason()));
         ledger.abortedBelow(session.id, Long.MAX_VALUE, Reason.SESSION_ENDED);
-        abortJoinedBy(session.id);
+        ledger.joins.joinedBy(session.id).forEach(joined -> ledger.abortWithJoinedSession(joined.gtrid()));
+        if (session.service.servesCalls()) {
+            ledger.lastServiceEndIndex = ledger.index;
+        }
         ledger.locks.sessionEnded(session.id, command.reason(), ledger.newId(), ledger.timeMs);
         new Expiry(ledger).sessionEnded(session, command.reason());
         ledger.resources.removeAgent(session.id);
         ledger.wantAgentsOf(ledger.resources.all());
         return new Result.Done();
-    }
-
-    /** Aborts the transactions that the session had joined: it did work in them that nobody else could prepare. */
-    private void abortJoinedBy(SessionId session) {
-        for (Joins.Joined joined : ledger.joins.joinedBy(session)) {
-            Session owner = ledger.ownerOf(joined.gtrid());
-            if (owner == null) {
-                throw new CorruptStateError("tx " + joined.gtrid() + " is joined, and its session is not known");
-            }
-            owner.aborted.add(joined.gtrid().sequence());
-            owner.abortedWithJoined.add(joined.gtrid().sequence());
-            ledger.abort(joined.gtrid(), Reason.JOINED_SESSION_ENDED);
-        }
     }
 
     @Override

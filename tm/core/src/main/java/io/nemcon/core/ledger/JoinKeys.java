@@ -20,11 +20,16 @@ record JoinKeys(Ledger ledger) {
 
     /** Whether the join may take place, in a transaction of this owner. */
     boolean admits(SessionCommand.Join join, Session owner) {
-        JoinSecret secret = owner.joinSecret();
         if (join.key() != JoinSecret.NO_KEY) {
-            return secret != null && secret.keyOf(join.gtrid()) == join.key();
+            return hasRightKey(join);
         }
-        return secret == null || !areKnownToAll() || ledger.timeMs < ledger.keylessUntilMs;
+        return owner.joinSecret() == null || !areKnownToAll() || ledger.timeMs < ledger.keylessUntilMs;
+    }
+
+    boolean hasRightKey(SessionCommand.Join join) {
+        Session owner = ledger.ownerOf(join.gtrid());
+        JoinSecret secret = owner == null ? null : owner.joinSecret();
+        return secret != null && secret.keyOf(join.gtrid()) == join.key();
     }
 
     /** Runs a change of the ledger, and begins the grace period if it removes the last obstacle to keys. */

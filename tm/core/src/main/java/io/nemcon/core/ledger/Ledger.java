@@ -1,5 +1,6 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.check.CorruptStateError;
 import io.nemcon.core.check.Invariant;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
@@ -85,6 +86,9 @@ public final class Ledger {
 
     /** Until when joins without a key are still accepted; see {@link JoinKeys}. */
     long keylessUntilMs;
+
+    /** The newest entry with which a session ended while it served calls; 0 if there is none. */
+    long lastServiceEndIndex;
 
     /** The newest entry whose hash was noted, and that hash. Not part of the state that is hashed. */
     long notedIndex;
@@ -389,6 +393,9 @@ public final class Ledger {
         if (keylessUntilMs != 0) {
             hash.add(keylessUntilMs);
         }
+        if (lastServiceEndIndex != 0) {
+            hash.add(lastServiceEndIndex);
+        }
         return hash.value();
     }
 
@@ -434,6 +441,17 @@ public final class Ledger {
             toBeUndone(announced, reason);
         }
         loseLocks(gtrid);
+    }
+
+    /** Aborts a transaction because a session has ended that did work in it, which nobody else could prepare. */
+    void abortWithJoinedSession(Gtrid gtrid) {
+        Session owner = ownerOf(gtrid);
+        if (owner == null) {
+            throw new CorruptStateError("tx " + gtrid + " is joined, and its session is not known");
+        }
+        owner.aborted.add(gtrid.sequence());
+        owner.abortedWithJoined.add(gtrid.sequence());
+        abort(gtrid, Reason.JOINED_SESSION_ENDED);
     }
 
     /** Removes the joins of a decided transaction, and tells those sessions the outcome. */

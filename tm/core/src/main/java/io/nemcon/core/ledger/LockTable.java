@@ -392,6 +392,11 @@ final class LockTable {
         return byJoined.isEmpty() ? List.of() : byJoined.getOrDefault(gtrid, List.of());
     }
 
+    /** Whether locks are kept until this transaction is finished. */
+    boolean areKeptFor(Gtrid gtrid) {
+        return committing.containsKey(gtrid);
+    }
+
     /** Whether a lock was taken away that a joined session held for this undecided transaction. */
     boolean isLostByJoined(Gtrid gtrid) {
         for (LedgerClaim claim : ofJoined(gtrid)) {

@@ -185,10 +185,15 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
     @Override
     public Result join(SessionCommand.Join command) {
         Gtrid gtrid = command.gtrid();
+        Outcome outcome = ledger.outcome(gtrid);
         if (alive == null) {
+            if (outcome == Outcome.PENDING && new JoinKeys(ledger).hasRightKey(command)) {
+                // The leader logs such a join after the work has begun, so the session may have ended with work in it.
+                ledger.joins.add(gtrid, sender);
+                ledger.abortWithJoinedSession(gtrid);
+            }
             return new Result.SessionEnded(sender);
         }
-        Outcome outcome = ledger.outcome(gtrid);
         if (outcome != Outcome.PENDING) {
             return new Result.Decided(outcome, ledger.reason(gtrid));
         }
@@ -217,6 +222,17 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
                     + " reached: as many undecided transactions are joined by other sessions";
         }
         return "";
+    }
+
+    @Override
+    public Result describeService(SessionCommand.DescribeService command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        if (command.number() > alive.service.number()) {
+            alive.service = command;
+        }
+        return new Result.Done();
     }
 
     /** Marks branches as finished. Any session may report, ended or not: what was verified in a database stays true. */

@@ -8,6 +8,7 @@ import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,6 +80,9 @@ final class Session {
 
     final TreeMap<Long, Kept> results = new TreeMap<>();
 
+    /** What it has said about its part in calls of services. */
+    SessionCommand.DescribeService service = SessionCommand.DescribeService.NONE;
+
     /** Number of its decided transactions with unfinished branches. */
     int unfinished;
 
@@ -112,7 +116,11 @@ final class Session {
 
     /** Returns its {@link Footprint}, without its outcomes. */
     long bytes() {
-        long entries = (long) results.size() + deciders.size() + participants.size() + runs.size();
+        long entries = (long) results.size()
+                + deciders.size()
+                + participants.size()
+                + runs.size()
+                + service.hashes().size();
         return Footprint.ofSession(name) + entries * Footprint.ENTRY;
     }
 
@@ -228,6 +236,10 @@ final class Session {
             participants.forEach(resource -> hash.add(resource.value()));
         }
         runs.hashInto(hash);
+        if (service.number() != 0) {
+            hash.add(service.number()).add(service.servesCalls() ? 1 : 0);
+            service.hashes().forEach(one -> hash.add(one.longValue()));
+        }
         results.forEach(
                 (number, kept) -> hash.add(number).add(kept.requestHash()).add(ResultCodec.encode(kept.result())));
     }

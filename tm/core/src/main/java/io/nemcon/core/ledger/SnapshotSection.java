@@ -3,6 +3,7 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Enums;
+import io.nemcon.core.protocol.SessionCommand;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -132,6 +133,25 @@ enum SnapshotSection {
         @Override
         void read(ByteReader in, Ledger ledger) {
             ledger.keylessUntilMs = in.readLong();
+        }
+    },
+    SERVICES {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.lastServiceEndIndex != 0
+                    || ledger.sessions.all().stream().anyMatch(session -> session.service.number() != 0);
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            out.writeVar(ledger.lastServiceEndIndex);
+            ledger.sessions.all().forEach(session -> session.service.writeTo(out));
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.lastServiceEndIndex = in.readVar();
+            ledger.sessions.all().forEach(session -> session.service = SessionCommand.DescribeService.readFrom(in));
         }
     };
 

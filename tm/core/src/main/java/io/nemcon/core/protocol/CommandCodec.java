@@ -50,6 +50,7 @@ public final class CommandCodec {
     private static final int DECIDE_JOINED = 27; // DECIDE that names joined sessions
     private static final int RECOGNIZE = 28;
     private static final int JOIN_WITH_KEY = 29;
+    private static final int DESCRIBE_SERVICE = 30;
     private static final int SCANNED = 20;
     private static final int OPEN_INCIDENT = 21;
     private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 38 and 44 in OperatorCodec
@@ -118,6 +119,7 @@ public final class CommandCodec {
                     DECIDE_JOINED,
                     JOIN,
                     JOIN_WITH_KEY,
+                    DESCRIBE_SERVICE,
                     FINISHED,
                     REGISTER_AGENT,
                     UNREGISTER_AGENT,
@@ -174,6 +176,7 @@ public final class CommandCodec {
             case DECIDE_JOINED -> readJoined(in);
             case JOIN -> new SessionCommand.Join(Gtrid.readFrom(in));
             case JOIN_WITH_KEY -> readJoinWithKey(in);
+            case DESCRIBE_SERVICE -> SessionCommand.DescribeService.readFrom(in);
             case FINISHED -> new SessionCommand.Finished(readFinishedBranches(in));
             case REGISTER_AGENT -> new SessionCommand.RegisterAgent(new ResourceName(in.readString()), in.readVar());
             case UNREGISTER_AGENT ->
@@ -444,6 +447,11 @@ public final class CommandCodec {
             boolean hasKey = command.key() != SessionCommand.Join.NO_KEY;
             command.gtrid().writeTo(begin(hasKey ? JOIN_WITH_KEY : JOIN));
             return hasKey ? out.writeLong(command.key()) : out;
+        }
+
+        @Override
+        public ByteWriter describeService(SessionCommand.DescribeService command) {
+            return command.writeTo(begin(DESCRIBE_SERVICE));
         }
 
         @Override

@@ -41,7 +41,8 @@ import java.util.stream.Collectors;
  * 14  committed branches that are prepared in a restored database are held until an operator has said what was
  *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
  *     database server ({@link DeciderCommand.ServerFound}); it may be removed while sessions that have closed it are
- *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@code JoinSecret})
+ *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@code JoinSecret}), and are
+ *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -163,7 +164,8 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (!(command instanceof Command.FromSession request)) {
             return FIRST;
         }
-        if (request.body() instanceof SessionCommand.Join join && join.key() != SessionCommand.Join.NO_KEY) {
+        if (request.body() instanceof SessionCommand.DescribeService
+                || (request.body() instanceof SessionCommand.Join join && join.key() != SessionCommand.Join.NO_KEY)) {
             return WITH_JOIN_KEYS;
         }
         if (request.body() instanceof DeciderCommand.ServerFound) {

@@ -1,15 +1,19 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.text.Plurals;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A session's request to the ledger. */
 public sealed interface SessionCommand
         permits SessionCommand.Decide,
                 SessionCommand.Join,
+                SessionCommand.DescribeService,
                 SessionCommand.Finished,
                 SessionCommand.RegisterAgent,
                 SessionCommand.UnregisterAgent,
@@ -65,8 +69,9 @@ public sealed interface SessionCommand
     }
 
     /**
-     * Joins a transaction that another session began. Has to be answered before any work is done in it; refused once
-     * the transaction is decided. Answered with NotApplicable if the key is wrong, or missing where it is needed.
+     * Joins a transaction that another session began; refused once the transaction is decided. Answered with
+     * NotApplicable if the key is wrong, or missing where it is needed. Without a key it has to be answered before any
+     * work is done. With one it follows the leader's admission, and aborts the transaction if the session has ended.
      *
      * @param key see {@code JoinSecret}
      */
@@ -89,6 +94,48 @@ public sealed interface SessionCommand
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.join(this);
+        }
+    }
+
+    /**
+     * Describes the session's part in calls of services, before the first one.
+     *
+     * @param number counts up within the session from 1: copies overtake each other, and the highest number counts
+     * @param servesCalls whether a leader may admit calls for it, so that the next leader has to ask it for them
+     * @param hashes sessions that have one of these in common are instances of the same service
+     */
+    record DescribeService(long number, boolean servesCalls, List<Integer> hashes) implements SessionCommand {
+
+        /** The most hashes of one session. */
+        public static final int HASHES_MAX = 64;
+
+        /** Describes a session that has said nothing. */
+        public static final DescribeService NONE = new DescribeService(0, false, List.of());
+
+        public DescribeService {
+            hashes = List.copyOf(hashes);
+        }
+
+        /** Reads what {@link #writeTo} has written. */
+        public static DescribeService readFrom(ByteReader in) {
+            long number = in.readVar();
+            boolean servesCalls = in.readBoolean();
+            List<Integer> hashes = new ArrayList<>();
+            for (int left = in.readCount(HASHES_MAX); left > 0; left--) {
+                hashes.add(in.readInt());
+            }
+            return new DescribeService(number, servesCalls, hashes);
+        }
+
+        public ByteWriter writeTo(ByteWriter out) {
+            out.writeVar(number).writeBoolean(servesCalls).writeVar(hashes.size());
+            hashes.forEach(out::writeInt);
+            return out;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.describeService(this);
         }
     }
 
@@ -222,6 +269,8 @@ public sealed interface SessionCommand
         R decide(Decide command);
 
         R join(Join command);
+
+        R describeService(DescribeService command);
 
         R finished(Finished command);
 

@@ -517,6 +517,12 @@ final class NaiveLedger
         decisions.put(command.gtrid(), new Decided(command, newId(), timeMs, new LinkedHashSet<>()));
     }
 
+    /** Random logs have none of these: see {@link AdmittedCallsTest}. */
+    @Override
+    public Result describeService(SessionCommand.DescribeService command) {
+        throw new UnsupportedOperationException("no service is described here: " + command);
+    }
+
     /** Random logs have none of these: see the stories about databases that decide. */
     @Override
     public Result decider(DeciderCommand command) {

@@ -87,7 +87,11 @@ final class RandomMessages {
                         any(Reason.values()),
                         list(5, this::decided),
                         list(4, this::session));
-            case 8 -> new SessionCommand.Join(gtrid(), random.nextBoolean() ? JoinSecret.NO_KEY : random.nextLong());
+            case 8 ->
+                random.nextInt(3) == 0
+                        ? new SessionCommand.DescribeService(number(), random.nextBoolean(), list(5, random::nextInt))
+                        : new SessionCommand.Join(
+                                gtrid(), random.nextBoolean() ? JoinSecret.NO_KEY : random.nextLong());
             case 2 -> new SessionCommand.Finished(list(5, () -> new FinishedBranch(branch())));
             case 3 -> new SessionCommand.RegisterAgent(resource(), number());
             case 4 -> new SessionCommand.UnregisterAgent(resource(), number());

@@ -115,6 +115,7 @@ public final class Changes {
 
     private static int changedBy(SessionCommand request) {
         if (request instanceof RegistryCommand
+                || request instanceof SessionCommand.DescribeService
                 || request instanceof DeciderCommand.DecidesIn
                 || request instanceof DeciderCommand.Admitted
                 || request instanceof DeciderCommand.Unreported

@@ -1,5 +1,6 @@
 package io.nemcon.server.access;
 
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -61,6 +62,16 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         vote.branches().forEach(branch -> may.requireResource(branch.resource()));
     }
 
+    /** A report is denied as a whole, because a commit must not go on without the part that is not allowed. */
+    static void check(CallRequest request, Permissions may) {
+        may.requireSession(request.session());
+        if (request instanceof CallRequest.Admit admit) {
+            may.requireJoin(admit.gtrid());
+        } else if (request instanceof CallRequest.Report report) {
+            report.transactions().forEach(admitted -> may.requireJoin(admitted.gtrid()));
+        }
+    }
+
     /** Denies the queries that an agent sends about a resource, so that a data source does not start there. */
     static void check(Query query, Permissions may) {
         if (query instanceof Query.Unfinished about) {
@@ -113,6 +124,11 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
     @Override
     public SessionCommand join(SessionCommand.Join command) {
         may.requireJoin(command.gtrid());
+        return command;
+    }
+
+    @Override
+    public SessionCommand describeService(SessionCommand.DescribeService command) {
         return command;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.server.access;
 
+import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
@@ -51,6 +52,11 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             case LedgerProtocol.REQUEST_VOTES -> {
                 if (isApplication()) {
                     LedgerProtocol.decodeGtrids(payload).forEach(gtrid -> may.requireSession(gtrid.session()));
+                }
+            }
+            case LedgerProtocol.CALLS -> {
+                if (isApplication()) {
+                    ApplicationRules.check(CallCodec.decodeRequest(payload), may);
                 }
             }
             case LedgerProtocol.VOTE -> {

@@ -35,6 +35,7 @@ public final class RequestRules {
             Map.entry(LedgerProtocol.HEARTBEAT, APPLICATIONS),
             Map.entry(LedgerProtocol.INQUIRE, APPLICATIONS),
             Map.entry(LedgerProtocol.COMMIT_JOINED, APPLICATIONS),
+            Map.entry(LedgerProtocol.CALLS, APPLICATIONS),
             Map.entry(LedgerProtocol.VOTE, APPLICATIONS),
             Map.entry(LedgerProtocol.AWAIT_PHASE_TWO, APPLICATIONS),
             Map.entry(LedgerProtocol.ACKNOWLEDGE, APPLICATIONS),

@@ -1,5 +1,6 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.deadlock.WaitCodec;
@@ -212,8 +213,13 @@ public final class LedgerService implements WireService {
                 reply(call, channel.inquire(LedgerProtocol.decodeGtrids(call.payload())), passedOn -> new byte[0]);
             case LedgerProtocol.COMMIT_JOINED -> {
                 LedgerProtocol.CommitJoined commit = LedgerProtocol.decodeCommitJoined(call.payload());
-                reply(call, channel.commitJoined(commit.decide(), commit.votesWithinMs()), ResultCodec::encode);
+                reply(
+                        call,
+                        channel.commitJoined(commit.decide(), commit.votesWithinMs(), commit.startIndex()),
+                        ResultCodec::encode);
             }
+            case LedgerProtocol.CALLS ->
+                reply(call, channel.askAboutCalls(CallCodec.decodeRequest(call.payload())), CallCodec::encode);
             case LedgerProtocol.REQUEST_VOTES ->
                 reply(call, channel.requestVotes(LedgerProtocol.decodeGtrids(call.payload())), taken -> new byte[0]);
             case LedgerProtocol.VOTE ->

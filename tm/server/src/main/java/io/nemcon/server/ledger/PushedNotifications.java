@@ -44,6 +44,21 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
     }
 
     @Override
+    public void callsWanted(SessionId session, long epoch) {
+        push(LedgerProtocol.CALLS_WANTED, LedgerProtocol.encodeCallsWanted(session, epoch));
+    }
+
+    @Override
+    public void instanceWanted(SessionId session, Gtrid gtrid) {
+        push(LedgerProtocol.INSTANCE_WANTED, LedgerProtocol.encodeVotesWanted(session, List.of(gtrid)));
+    }
+
+    @Override
+    public void finishedWanted() {
+        push(LedgerProtocol.FINISHED_WANTED, new byte[0]);
+    }
+
+    @Override
     public void lockNews(LockNews event) {
         push(LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(event));
     }

@@ -24,6 +24,7 @@ final class RequestKinds {
             case LedgerProtocol.NODE_STATUS -> "node_status";
             case LedgerProtocol.COMMIT_JOINED, LedgerProtocol.AWAIT_PHASE_TWO -> "commit_joined";
             case LedgerProtocol.VOTE, LedgerProtocol.ACKNOWLEDGE, LedgerProtocol.REQUEST_VOTES -> "vote";
+            case LedgerProtocol.CALLS -> "call";
             case LedgerProtocol.MEMBERS, LedgerProtocol.MEMBERS_BY -> "members";
             case LedgerProtocol.EVENTS -> "events";
             case LedgerProtocol.BACKUP -> "backup";

@@ -1,5 +1,7 @@
 package io.nemcon.server.ledger;
 
+import io.nemcon.core.calls.CallCodec;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.WaitCodec;
@@ -136,6 +138,7 @@ final class DamagedRequests {
                 LedgerProtocol.INQUIRE,
                 LedgerProtocol.NODE_STATUS,
                 LedgerProtocol.COMMIT_JOINED,
+                LedgerProtocol.CALLS,
                 LedgerProtocol.VOTE,
                 LedgerProtocol.AWAIT_PHASE_TWO,
                 LedgerProtocol.ACKNOWLEDGE,
@@ -157,6 +160,15 @@ final class DamagedRequests {
         return new Request(LedgerProtocol.SERVICE, method, payload(method));
     }
 
+    private CallRequest callRequest() {
+        CallRequest.Admitted admitted = new CallRequest.Admitted(gtrid(), 1, 1, 2, 1, List.of(7L));
+        return any(List.<CallRequest>of(
+                new CallRequest.Admit(any(sessions), 1, gtrid(), random.nextLong(), 1, 7L, true),
+                new CallRequest.Release(any(sessions), gtrid(), 1),
+                new CallRequest.ListJoins(any(sessions), gtrid(), 1),
+                new CallRequest.Report(any(sessions), random.nextInt(9), List.of(admitted), true)));
+    }
+
     private byte[] payload(int method) {
         return switch (method) {
             case LedgerProtocol.PROPOSE -> CommandCodec.encode(command());
@@ -166,6 +178,7 @@ final class DamagedRequests {
             case LedgerProtocol.INQUIRE -> LedgerProtocol.encodeGtrids(List.of(gtrid(), gtrid()));
             case LedgerProtocol.COMMIT_JOINED ->
                 LedgerProtocol.encodeCommitJoined(request(decide(Decision.COMMIT)), random.nextInt(2_000));
+            case LedgerProtocol.CALLS -> CallCodec.encode(callRequest());
             case LedgerProtocol.VOTE ->
                 new JoinedVote(any(sessions), gtrid(), any(List.of(Vote.values())), branches(), "why").toBytes();
             case LedgerProtocol.AWAIT_PHASE_TWO -> new PhaseTwo.Wait(gtrid(), List.of(any(sessions))).toBytes();

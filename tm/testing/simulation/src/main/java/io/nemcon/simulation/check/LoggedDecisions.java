@@ -248,7 +248,7 @@ final class LoggedDecisions {
         } else if (body instanceof SessionCommand.Decide decide) {
             decide(sender, decide);
         } else if (body instanceof SessionCommand.Join join) {
-            join(sender, join.gtrid());
+            join(sender, join);
         } else if (body instanceof SessionCommand.Finished finished) {
             finished.branches().forEach(one -> finish(one.branch()));
         } else if (body instanceof SessionCommand.RegisterAgent register) {
@@ -311,13 +311,18 @@ final class LoggedDecisions {
         }
     }
 
-    private void join(SessionId sender, Gtrid gtrid) {
-        if (isAlive(sender)
+    /** A join with a key is logged after its work has begun, so it counts even if its session has ended. */
+    private void join(SessionId sender, SessionCommand.Join join) {
+        Gtrid gtrid = join.gtrid();
+        if ((isAlive(sender) || join.key() != SessionCommand.Join.NO_KEY)
                 && outcome(gtrid) == Outcome.PENDING
                 && !gtrid.session().equals(sender)) {
             List<SessionId> joined = joins.computeIfAbsent(gtrid, of -> new ArrayList<>());
             if (!joined.contains(sender)) {
                 joined.add(sender);
+            }
+            if (!isAlive(sender)) {
+                abortJoinedBy(sender);
             }
         }
     }

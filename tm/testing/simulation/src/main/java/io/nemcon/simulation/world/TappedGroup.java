@@ -65,12 +65,12 @@ final class TappedGroup extends ForwardingGroupChannel {
     }
 
     @Override
-    public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs) {
-        byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs);
+    public CompletableFuture<Result> commitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
+        byte[] request = LedgerProtocol.encodeCommitJoined(decide, votesWithinMs, startIndex);
         return seen(
                 LedgerProtocol.COMMIT_JOINED,
                 request,
-                () -> super.commitJoined(decide, votesWithinMs),
+                () -> super.commitJoined(decide, votesWithinMs, startIndex),
                 ResultCodec::encode);
     }
 

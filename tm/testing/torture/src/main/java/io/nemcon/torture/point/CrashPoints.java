@@ -270,8 +270,8 @@ public final class CrashPoints {
                     SESSION_PACKAGE + "CompletionReportBatcher.report",
                     1,
                     RESPONSE_LOST),
-            before(CrashPoint.CLIENT_BEFORE_JOIN, SESSION_PACKAGE + "JoinRequests.join", 2, RESPONSE_LOST),
-            after(CrashPoint.CLIENT_JOINED, SESSION_PACKAGE + "JoinRequests.join", 2, RESPONSE_LOST),
+            before(CrashPoint.CLIENT_BEFORE_JOIN, SESSION_PACKAGE + "JoinRequests.admit", 1, RESPONSE_LOST),
+            after(CrashPoint.CLIENT_JOINED, SESSION_PACKAGE + "JoinRequests.admit", 1, RESPONSE_LOST),
             before(CrashPoint.CLIENT_BEFORE_VOTE, SESSION_PACKAGE + "JoinRequests.vote", 1, RESPONSE_LOST),
             after(CrashPoint.CLIENT_VOTED, SESSION_PACKAGE + "JoinRequests.vote", 1, RESPONSE_LOST),
             before(

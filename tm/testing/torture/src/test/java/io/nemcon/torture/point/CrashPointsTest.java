@@ -39,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CrashPointsTest {
 
-    private static final Set<String> CHANNEL_IO_METHODS =
-            Set.of("propose", "query", "read", "heartbeat", "inquire", "commitJoined", "vote", "watch");
+    private static final Set<String> CHANNEL_IO_METHODS = Set.of(
+            "propose", "query", "read", "heartbeat", "inquire", "commitJoined", "askAboutCalls", "vote", "watch");
 
     private static final Set<String> AGENT_IO_METHODS =
             Set.of("request", "requestIfKnown", "query", "queryIfKnown", "inquire");
@@ -96,7 +96,9 @@ class CrashPointsTest {
                     Set.of("queryKnownResources", "queryOpenIncidents", "hasOnlyLostBranches")),
             Map.entry("io.nemcon.client.branch.Branch", Set.of("prepare", "commitLater")),
             Map.entry("io.nemcon.client.session.JoinKeySupport", Set.of("ask")),
-            Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe")),
+            Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe", "listJoins")),
+            // These need a second instance or a call across an election. The model admission.pml covers them.
+            Map.entry("io.nemcon.client.session.ServiceSession", Set.of("send")),
             Map.entry("io.nemcon.client.session.Sessions", Set.of("request")),
             Map.entry("io.nemcon.node.ForwardingGroupChannel", CHANNEL_IO_METHODS),
             Map.entry("io.nemcon.node.GroupChannel", Set.of("propose")),

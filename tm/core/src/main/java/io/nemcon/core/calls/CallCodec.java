@@ -1,0 +1,179 @@
+package io.nemcon.core.calls;
+
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.CommandCodec;
+import io.nemcon.core.protocol.ResultCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Encodes requests about calls, and their answers. Type numbers are never reused. */
+public final class CallCodec {
+
+    private static final int ADMIT = 1;
+    private static final int RELEASE = 2;
+    private static final int LIST_JOINS = 3;
+    private static final int REPORT = 4;
+
+    private static final int JOINED = 1;
+    private static final int OTHER_INSTANCE = 2;
+    private static final int NOT_YET = 3;
+    private static final int CLOSED = 4;
+    private static final int REFUSED = 5;
+    private static final int JOINS = 6;
+    private static final int DONE = 7;
+
+    private CallCodec() {}
+
+    public static byte[] encode(CallRequest request) {
+        ByteWriter out = new ByteWriter().writeVar(request.session().index());
+        if (request instanceof CallRequest.Admit admit) {
+            admit.gtrid().writeTo(out.writeByte(ADMIT).writeVar(admit.number()));
+            Long call = admit.call();
+            out.writeLong(admit.key()).writeVar(admit.startIndex()).writeBoolean(call != null);
+            if (call != null) {
+                out.writeLong(call);
+            }
+            out.writeBoolean(admit.exclusive());
+        } else if (request instanceof CallRequest.Release release) {
+            release.gtrid().writeTo(out.writeByte(RELEASE));
+            out.writeVar(release.through());
+        } else if (request instanceof CallRequest.ListJoins list) {
+            list.gtrid().writeTo(out.writeByte(LIST_JOINS));
+            out.writeVar(list.startIndex());
+        } else if (request instanceof CallRequest.Report report) {
+            out.writeByte(REPORT)
+                    .writeVar(report.epoch())
+                    .writeVar(report.transactions().size());
+            report.transactions().forEach(admitted -> write(out, admitted));
+            out.writeBoolean(report.last());
+        }
+        return out.toByteArray();
+    }
+
+    private static void write(ByteWriter out, CallRequest.Admitted admitted) {
+        admitted.gtrid().writeTo(out);
+        out.writeLong(admitted.key())
+                .writeVar(admitted.place())
+                .writeVar(admitted.exclusiveSince())
+                .writeVar(admitted.releasedThrough())
+                .writeVar(admitted.calls().size());
+        admitted.calls().forEach(out::writeLong);
+    }
+
+    public static CallRequest decodeRequest(byte[] bytes) {
+        return decode(bytes, CallCodec::readRequest);
+    }
+
+    private static CallRequest readRequest(ByteReader in) {
+        SessionId session = new SessionId(in.readVar());
+        int type = in.readByte();
+        return switch (type) {
+            case ADMIT ->
+                new CallRequest.Admit(
+                        session,
+                        in.readVar(),
+                        Gtrid.readFrom(in),
+                        in.readLong(),
+                        in.readVar(),
+                        in.readBoolean() ? in.readLong() : null,
+                        in.readBoolean());
+            case RELEASE -> new CallRequest.Release(session, Gtrid.readFrom(in), in.readVar());
+            case LIST_JOINS -> new CallRequest.ListJoins(session, Gtrid.readFrom(in), in.readVar());
+            case REPORT ->
+                new CallRequest.Report(
+                        session,
+                        in.readVar(),
+                        readList(in, CallRequest.Report.ITEMS_MAX, () -> readAdmitted(in)),
+                        in.readBoolean());
+            default -> throw unknown(type);
+        };
+    }
+
+    private static CallRequest.Admitted readAdmitted(ByteReader in) {
+        return new CallRequest.Admitted(
+                Gtrid.readFrom(in),
+                in.readLong(),
+                readPlace(in),
+                in.readVar(),
+                in.readVar(),
+                readList(in, CallRequest.Report.ITEMS_MAX, in::readLong));
+    }
+
+    private static int readPlace(ByteReader in) {
+        long place = in.readVar();
+        if (place < 0 || place > CommandCodec.JOINS_MAX) {
+            throw new MalformedBytesException("a joined session can't have the place " + place);
+        }
+        return (int) place;
+    }
+
+    public static byte[] encode(CallAnswer answer) {
+        ByteWriter out = new ByteWriter();
+        if (answer instanceof CallAnswer.Joined joined) {
+            out.writeByte(JOINED)
+                    .writeVar(joined.epoch())
+                    .writeVar(joined.place())
+                    .writeBoolean(joined.repeat());
+        } else if (answer instanceof CallAnswer.OtherInstance other) {
+            out.writeByte(OTHER_INSTANCE).writeVar(other.holder().index());
+        } else if (answer instanceof CallAnswer.Closed closed) {
+            out.writeByte(CLOSED).writeString(closed.why());
+        } else if (answer instanceof CallAnswer.Refused refused) {
+            out.writeByte(REFUSED).writeBytes(ResultCodec.encode(refused.result()));
+        } else if (answer instanceof CallAnswer.Joins joins) {
+            out.writeByte(JOINS).writeVar(joins.sessions().size());
+            joins.sessions().forEach(session -> out.writeVar(session.index()));
+        } else {
+            out.writeByte(answer instanceof CallAnswer.NotYet ? NOT_YET : DONE);
+        }
+        return out.toByteArray();
+    }
+
+    public static CallAnswer decodeAnswer(byte[] bytes) {
+        return decode(bytes, CallCodec::readAnswer);
+    }
+
+    private static CallAnswer readAnswer(ByteReader in) {
+        int type = in.readByte();
+        return switch (type) {
+            case JOINED -> new CallAnswer.Joined(in.readVar(), readPlace(in), in.readBoolean());
+            case OTHER_INSTANCE -> new CallAnswer.OtherInstance(new SessionId(in.readVar()));
+            case NOT_YET -> new CallAnswer.NotYet();
+            case CLOSED -> new CallAnswer.Closed(in.readString());
+            case REFUSED -> new CallAnswer.Refused(ResultCodec.decode(in.readBytes()));
+            case JOINS ->
+                new CallAnswer.Joins(readList(in, 2 * CommandCodec.JOINS_MAX, () -> new SessionId(in.readVar())));
+            case DONE -> new CallAnswer.Done();
+            default -> throw unknown(type);
+        };
+    }
+
+    private static <T> List<T> readList(ByteReader in, int max, Supplier<T> element) {
+        List<T> all = new ArrayList<>();
+        for (int left = in.readCount(max); left > 0; left--) {
+            all.add(element.get());
+        }
+        return all;
+    }
+
+    private static <T> T decode(byte[] bytes, Function<ByteReader, T> reader) {
+        ByteReader in = new ByteReader(bytes);
+        try {
+            T message = reader.apply(in);
+            in.requireEnd("a message about calls");
+            return message;
+        } catch (IllegalArgumentException badValue) {
+            throw new MalformedBytesException("a message about calls has an invalid value: " + badValue.getMessage());
+        }
+    }
+
+    private static MalformedBytesException unknown(int type) {
+        return new MalformedBytesException("this Nemcon version does not know messages about calls of type " + type);
+    }
+}
