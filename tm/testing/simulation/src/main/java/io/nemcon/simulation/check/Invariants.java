@@ -55,6 +55,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     private static final long PHASE_TWO_WAIT_NS = 4_500_000_000L;
 
     private final Scheduler scheduler;
+    private final Set<String> servedCalls = new HashSet<>();
     private final LeaseRules leases;
     private final boolean embedded;
     private final Rounds rounds = new Rounds();
@@ -465,6 +466,13 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
                         Rule.VISIBLE,
                         app + " is told of the commit while " + Gids.message(branch.id) + " is still prepared");
             }
+        }
+    }
+
+    /** Checks ONCE when a numbered call begins its work. */
+    public void callWorks(String app, Gtrid gtrid, long number) {
+        if (!servedCalls.add(gtrid + "/" + number)) {
+            violated(Rule.ONCE, app + " serves a call of " + TraceFormat.of(gtrid) + " that has been served before");
         }
     }
 

@@ -67,15 +67,15 @@ final class ObservedOutcomeRules {
         }
     }
 
-    /** Called when a process that joined is told how its work ended, which a person may have ended against the decision. */
+    /**
+     * Called when a process that joined is told how its work ended. If a person has ended a branch, a plain XA resource
+     * can't say how, so the same exception applies as for the owner.
+     */
     void joinedTold(String app, Gtrid gtrid, int status) {
         Outcome truth = decisions.outcome(gtrid);
         boolean wrong = status == Status.STATUS_COMMITTED && truth != Outcome.COMMITTED
                 || status == Status.STATUS_ROLLEDBACK && truth != Outcome.ABORTED;
-        Transaction transaction = fates.of(gtrid);
-        boolean byHand = transaction.disturbed
-                && transaction.has(status == Status.STATUS_COMMITTED ? Fate.COMMITTED : Fate.ROLLED_BACK);
-        if (wrong && !byHand) {
+        if (wrong && !fates.of(gtrid).disturbed) {
             violated(app + ", which joined " + TraceFormat.of(gtrid) + ", is told status " + status
                     + ", and the log says " + truth);
         }

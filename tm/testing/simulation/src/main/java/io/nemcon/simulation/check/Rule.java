@@ -7,6 +7,7 @@ public enum Rule {
             "a transaction is decided COMMIT only when every branch that wrote is prepared, and the decision names them all"),
     P3("what an application was told of a transaction's end is so in every database, and stays so"),
     VISIBLE("when commit() returns, the work of every joined service is visible, unless the wait for it has timed out"),
+    ONCE("a call of a service does its work at most once, however often and wherever it is repeated"),
     ORDER("no branch of a broker is committed while one of a database is prepared, unless the wait for it has expired"),
     P4("a prepared branch is committed only after COMMIT is in the log, and rolled back only after ABORT is, or by its"
             + " owner before that ever sent COMMIT"),

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.network;
 
+import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.deadlock.WaitCodec;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer;
@@ -81,6 +82,7 @@ public final class TraceFormat {
             case LedgerProtocol.HEARTBEAT -> "HEARTBEAT";
             case LedgerProtocol.INQUIRE -> "INQUIRE";
             case LedgerProtocol.COMMIT_JOINED -> "COMMIT JOINED";
+            case LedgerProtocol.CALLS -> "CALLS";
             case LedgerProtocol.VOTE -> "VOTE";
             case LedgerProtocol.AWAIT_PHASE_TWO -> "AWAIT PHASE TWO";
             case LedgerProtocol.ACKNOWLEDGE -> "ACKNOWLEDGE";
@@ -100,6 +102,7 @@ public final class TraceFormat {
             case LedgerProtocol.INQUIRE -> "INQUIRE " + of(LedgerProtocol.decodeGtrids(payload));
             case LedgerProtocol.COMMIT_JOINED ->
                 "COMMIT JOINED " + of(LedgerProtocol.decodeCommitJoined(payload).decide());
+            case LedgerProtocol.CALLS -> CallCodec.decodeRequest(payload).toString();
             case LedgerProtocol.VOTE -> of(JoinedVote.fromBytes(payload));
             case LedgerProtocol.REPORT_WAITS -> WaitCodec.decodeReport(payload).toString();
             default -> ofMethod(method);
@@ -110,6 +113,7 @@ public final class TraceFormat {
         return switch (method) {
             case LedgerProtocol.PROPOSE, LedgerProtocol.COMMIT_JOINED ->
                 ResultCodec.decode(reply).toString();
+            case LedgerProtocol.CALLS -> CallCodec.decodeAnswer(reply).toString();
             case LedgerProtocol.QUERY -> of(AnswerCodec.decode(reply));
             case LedgerProtocol.HEARTBEAT -> LedgerProtocol.decodeAlive(reply) ? "HEARTBEAT alive" : "HEARTBEAT ended";
             case LedgerProtocol.REPORT_WAITS -> WaitCodec.decodeNotice(reply).toString();

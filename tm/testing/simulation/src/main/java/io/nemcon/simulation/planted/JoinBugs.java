@@ -1,5 +1,7 @@
 package io.nemcon.simulation.planted;
 
+import io.nemcon.core.calls.AdmittedCalls;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.commit.JoinProtocol;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.DecidedBranch;
@@ -21,6 +23,7 @@ public final class JoinBugs {
 
     private static final String LEDGER_PACKAGE = "io.nemcon.core.ledger.";
     private static final String JOINED_VOTES_CLASS = "io.nemcon.core.commit.JoinedVotes";
+    private static final String ADMITTED_CALLS_CLASS = "io.nemcon.core.calls.AdmittedCalls";
     private static final String JTA_PACKAGE = "io.nemcon.client.jta.";
 
     /** The joined sessions that are listed in the DECIDE request now being applied, or null outside such a request. */
@@ -33,10 +36,14 @@ public final class JoinBugs {
     static List<WeavePoint> weavePoints() {
         return List.of(
                 new WeavePoint(LEDGER_PACKAGE + "RequestRunner", "decide", 1, TrackCurrentDecisionAdvice.class),
-                new WeavePoint(LEDGER_PACKAGE + "RequestRunner", "join", 1, TrackJoinRequestAdvice.class),
+                new WeavePoint(LEDGER_PACKAGE + "LedgerCallFacts", "refusalOfJoin", 3, TrackJoinRequestAdvice.class),
                 new WeavePoint(LEDGER_PACKAGE + "Ledger", "outcome", 1, AllowJoinAfterDecisionAdvice.class),
                 new WeavePoint(LEDGER_PACKAGE + "Joins", "of", 1, HideLateJoinsAdvice.class),
-                new WeavePoint(LEDGER_PACKAGE + "Joins", "add", 2, ReuseBranchNumbersAdvice.class),
+                new WeavePoint(ADMITTED_CALLS_CLASS, "placeFor", 2, ReuseBranchNumbersAdvice.class),
+                new WeavePoint(ADMITTED_CALLS_CLASS, "knowledgeOf", 1, SkipReportsAdvice.class),
+                new WeavePoint(ADMITTED_CALLS_CLASS, "addReported", 2, DropReportedCallsAdvice.class),
+                new WeavePoint(JOINED_VOTES_CLASS, "haveSameId", 1, AllowSameBranchIdsAdvice.class),
+                new WeavePoint(JOINED_VOTES_CLASS, "setJoinedSessions", 1, KeepEarlierJoinsAdvice.class),
                 new WeavePoint("io.nemcon.node.PhaseTwoWaits", "isOver", 2, SkipPhaseTwoWaitAdvice.class),
                 new WeavePoint(JOINED_VOTES_CLASS, "sessionsWithoutVote", 0, SkipLastVoterAdvice.class),
                 new WeavePoint(JOINED_VOTES_CLASS, "firstNoVote", 0, IgnoreRefusedPrepareAdvice.class),
@@ -82,6 +89,18 @@ public final class JoinBugs {
         }
         SessionId last = joins.get(joins.size() - 1);
         return original.stream().filter(session -> !session.equals(last)).toList();
+    }
+
+    public static CallRequest.Admitted mutateReport(CallRequest.Admitted original) {
+        return PlantedBug.NEW_LEADER_FORGETS_ADMITTED_CALLS.isActive()
+                ? new CallRequest.Admitted(
+                        original.gtrid(),
+                        original.key(),
+                        original.place(),
+                        original.exclusiveSince(),
+                        original.releasedThrough(),
+                        List.of())
+                : original;
     }
 
     public static JoinedVote mutateVote(JoinedVote original) {
@@ -140,8 +159,38 @@ public final class JoinBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) int joinIndex) {
             if (PlantedBug.JOINED_SERVICES_SHARE_BRANCH_NUMBERS.isActive()) {
-                joinIndex = 1;
+                joinIndex = Math.min(joinIndex, 1);
             }
+        }
+    }
+
+    static final class AllowSameBranchIdsAdvice {
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) boolean same) {
+            same &= !PlantedBug.JOINED_SERVICES_SHARE_BRANCH_NUMBERS.isActive();
+        }
+    }
+
+    static final class KeepEarlierJoinsAdvice {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter() {
+            return PlantedBug.COMMIT_IGNORES_SERVICES_THAT_JOINED_LATE.isActive();
+        }
+    }
+
+    static final class SkipReportsAdvice {
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) AdmittedCalls.Knowledge knowledge) {
+            if (PlantedBug.NEW_LEADER_DOES_NOT_WAIT_FOR_SERVICES.isActive()) {
+                knowledge = AdmittedCalls.Knowledge.COMPLETE;
+            }
+        }
+    }
+
+    static final class DropReportedCallsAdvice {
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 1, readOnly = false) CallRequest.Admitted admitted) {
+            admitted = JoinBugs.mutateReport(admitted);
         }
     }
 

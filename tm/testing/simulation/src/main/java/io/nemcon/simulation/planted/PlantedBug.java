@@ -105,6 +105,8 @@ public enum PlantedBug {
     COMMIT_IGNORES_SERVICES_THAT_JOINED_LATE(
             "a commit is accepted although a service joined after the votes were requested"),
     JOIN_ACCEPTED_AFTER_DECISION("a service can join a transaction that is already decided"),
+    NEW_LEADER_DOES_NOT_WAIT_FOR_SERVICES("a new leader decides before the services have reported their calls"),
+    NEW_LEADER_FORGETS_ADMITTED_CALLS("a new leader takes the repeat of an earlier call for a new one"),
     JOINED_SERVICES_SHARE_BRANCH_NUMBERS("two joined sessions get the same branch numbers"),
     LAST_JOINED_SERVICE_NOT_ASKED_TO_PREPARE("the last of several joined sessions is not asked for its vote"),
     REFUSED_PREPARE_OF_JOINED_SERVICE_IGNORED("a session that joined and votes NO is left out, the others commit"),

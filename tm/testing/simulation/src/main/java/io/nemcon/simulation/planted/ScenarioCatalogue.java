@@ -364,6 +364,17 @@ final class ScenarioCatalogue {
                 scenario(
                         "joins race with the commit",
                         lastingSeconds(8).apps(3).withJoinedServices().maxThinkTimeMs(200));
+            case NEW_LEADER_DOES_NOT_WAIT_FOR_SERVICES, NEW_LEADER_FORGETS_ADMITTED_CALLS ->
+                scenario(
+                                "leaders change during calls",
+                                lastingSeconds(20)
+                                        .apps(3)
+                                        .threadsPerApp(4)
+                                        .withJoinedServices()
+                                        .maxThinkTimeMs(50))
+                        .injectThroughout(SLOW_NETWORK, 10)
+                        .injectEvery(900, fault(DEPOSE))
+                        .injectEvery(7_000, fault(STALE_LEADER, 1_500).withAmount(50));
             case COMMIT_DOES_NOT_WAIT_FOR_SERVICES ->
                 scenario(
                                 "joined commits are slow",

@@ -163,7 +163,7 @@ final class AppProcess extends SimProcess {
     }
 
     /** Does work in the transaction of another application. */
-    void serve(String header, ServiceRequest request, Consumer<Boolean> answer) {
+    void serve(ServiceCalls.Headers header, ServiceRequest request, Consumer<Boolean> answer) {
         Service ready = service;
         if (ready == null) {
             answer.accept(false);

@@ -3,6 +3,7 @@ package io.nemcon.simulation.world;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.node.host.Host;
@@ -44,13 +45,19 @@ final class Service {
         this.calls = new ServiceCalls(world, machine, host, client);
     }
 
-    void serve(String header, ServiceRequest request, Consumer<Boolean> answer) {
+    void serve(ServiceCalls.Headers header, ServiceRequest request, Consumer<Boolean> answer) {
         served++;
         host.start("service-" + served, () -> answer.accept(isDone(header, request)));
     }
 
-    private boolean isDone(String header, ServiceRequest request) {
-        try (JoinedScope joined = client.propagation().joinRequired(header)) {
+    private boolean isDone(ServiceCalls.Headers header, ServiceRequest request) {
+        NumberedCall call = NumberedCall.parse(header.transaction(), header.number());
+        try (JoinedScope joined = call == null
+                ? client.propagation().joinRequired(header.transaction())
+                : client.propagation().joinOnce(call, "transfer")) {
+            if (call != null) {
+                world.invariants().callWorks(machine.name(), call.context().gtrid(), call.number());
+            }
             boolean done = false;
             try {
                 work(request);

@@ -1,16 +1,28 @@
 package io.nemcon.simulation.world;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.node.host.Host;
 import io.nemcon.simulation.machine.Machine;
 import io.nemcon.simulation.network.SimNetwork;
 import java.sql.SQLException;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Calls from one application's threads to other applications. Each carries the thread's transaction along. */
 final class ServiceCalls {
+
+    /** One in so many numbered calls is sent again by a proxy, which may choose any application. */
+    private static final int REPEATED_ONE_IN = 12;
+
+    private static final long REPEAT_WITHIN_NS = 2_000_000_000L;
+
+    /** The headers of a call. The number is null if it has none. */
+    record Headers(String transaction, @Nullable String number) {}
 
     private final World world;
     private final Machine machine;
@@ -34,17 +46,35 @@ final class ServiceCalls {
 
     /** The same after a delay. By then the thread may have begun to commit. */
     CompletableFuture<Boolean> send(ServiceRequest request, long afterNs) {
-        String header = client.propagation().require().toHeader();
+        TransactionContext context = client.propagation().require();
+        SplittableRandom random = new SplittableRandom(host.randomLong());
+        NumberedCall call = random.nextBoolean() ? new NumberedCall(context, random.nextLong()) : null;
+        Headers header = call == null
+                ? new Headers(context.toHeader(), null)
+                : new Headers(call.transactionHeader(), call.numberHeader());
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         if (afterNs == 0) {
             carry(header, request, answer);
         } else {
             machine.after(afterNs, () -> carry(header, request, answer));
         }
+        if (call != null && random.nextInt(REPEATED_ONE_IN) == 0) {
+            AppProcess other = world.apps().get(random.nextInt(world.apps().size()));
+            answer.thenRun(() -> machine.after(
+                    random.nextLong(1 + (REPEAT_WITHIN_NS >> random.nextInt(12))),
+                    () -> repeat(header, other, answer.join())));
+        }
         return answer;
     }
 
-    private void carry(String header, ServiceRequest request, CompletableFuture<Boolean> answer) {
+    /** Repeats a call that has done its work. The repeat must do none, so it does not matter what it asks for. */
+    private void repeat(Headers header, AppProcess to, boolean done) {
+        if (done) {
+            carry(header, new ServiceRequest(to, 0, null), new CompletableFuture<>());
+        }
+    }
+
+    private void carry(Headers header, ServiceRequest request, CompletableFuture<Boolean> answer) {
         Machine called = World.incarnationOf(request.to());
         machine.trace(() -> "-> " + request);
         if (called != null) {
