@@ -47,13 +47,15 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Shares the planted bugs and the applications with crash points that are in torture's test sources. -->
+        <!-- Shares the planted bugs and the applications with crash points that are in torture's test sources, and HostedClient. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
             <goals><goal>add-test-source</goal></goals>
-            <configuration><sources><source>../../torture/src/test/java</source></sources></configuration>
+            <configuration>
+              <sources><source>../../torture/src/test/java</source><source>../../../client/src/hosted/java</source></sources>
+            </configuration>
           </execution>
         </executions>
       </plugin>
