@@ -65,6 +65,7 @@ class WireRolesTest {
             ledger(LedgerProtocol.AWAIT_PHASE_TWO, "operator application"),
             ledger(LedgerProtocol.ACKNOWLEDGE, "operator application"),
             ledger(LedgerProtocol.REQUEST_VOTES, "operator application"),
+            ledger(LedgerProtocol.CALLS, "operator application"),
             ledger(LedgerProtocol.VOTE, "operator application"),
             ledger(LedgerProtocol.REPORT, "operator application"),
             ledger(LedgerProtocol.REPORT_WAITS, "operator application"),
