@@ -70,7 +70,7 @@ public sealed interface CallRequest {
      */
     record Report(SessionId session, long epoch, List<Admitted> transactions, boolean last) implements CallRequest {
 
-        /** The most transactions, and the most calls, in one part of a report. */
+        /** Calls in one part of a service's report to a new leader. Longer reports are sent in parts. */
         public static final int ITEMS_MAX = 2_000;
 
         public Report {

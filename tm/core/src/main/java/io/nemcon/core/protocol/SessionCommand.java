@@ -106,7 +106,7 @@ public sealed interface SessionCommand
      */
     record DescribeService(long number, boolean servesCalls, List<Integer> hashes) implements SessionCommand {
 
-        /** The most hashes of one session. */
+        /** Hashes by which the instances of a service recognize each other. */
         public static final int HASHES_MAX = 64;
 
         /** Describes a session that has said nothing. */

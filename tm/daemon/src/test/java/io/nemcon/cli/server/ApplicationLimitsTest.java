@@ -2,6 +2,8 @@ package io.nemcon.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.core.calls.CallCodec;
+import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -208,8 +210,11 @@ class ApplicationLimitsTest {
                 new DeciderCommand.Settled(INVOICES, List.of(shop.tx(3)), List.of()),
                 new DeciderCommand.Committed(
                         List.of(new DeciderCommand.CommittedThere(shop.tx(4), List.of())), List.of()));
-        List<Class<?>> neverDenied =
-                List.of(SessionCommand.Finished.class, DeciderCommand.DecidesNoMore.class, LockCommand.Release.class);
+        List<Class<?>> neverDenied = List.of(
+                SessionCommand.Finished.class,
+                SessionCommand.DescribeService.class,
+                DeciderCommand.DecidesNoMore.class,
+                LockCommand.Release.class);
         assertThat(Stream.concat(aboutTheShop.stream().map(SessionCommand::getClass), neverDenied.stream())
                         .distinct()
                         .toList())
@@ -252,6 +257,23 @@ class ApplicationLimitsTest {
         assertThat(outcomeOf(shop.tx(1))).isEqualTo(Outcome.PENDING);
         assertThat(node.failureOf("shop", ledger, LedgerProtocol.HEARTBEAT, LedgerProtocol.encodeSession(shop.session)))
                 .isEmpty();
+    }
+
+    @Test
+    void anApplicationCannotAskAboutTheCallsOfAnotherOrReportAJoinThatIsNotAllowed() throws Exception {
+        Gtrid gtrid = shop.tx(1);
+        CallRequest.Admitted admitted = new CallRequest.Admitted(gtrid, 1, 1, 0, 0, List.of());
+
+        for (CallRequest request : List.of(
+                new CallRequest.Admit(billing.session, 1, gtrid, 1, 1, null, false),
+                new CallRequest.Report(billing.session, 1, List.of(admitted), true),
+                new CallRequest.Report(shop.session, 1, List.of(), true),
+                new CallRequest.Release(shop.session, gtrid, 1))) {
+            assertThat(node.failureOf(
+                            "billing", LedgerProtocol.SERVICE, LedgerProtocol.CALLS, CallCodec.encode(request)))
+                    .as("%s", request)
+                    .contains(DENIED);
+        }
     }
 
     @Test

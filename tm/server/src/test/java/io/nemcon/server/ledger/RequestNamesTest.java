@@ -26,6 +26,9 @@ class RequestNamesTest {
             "SESSION_ENDED",
             "VOTES_WANTED",
             "JOINED_DECIDED",
+            "CALLS_WANTED",
+            "INSTANCE_WANTED",
+            "FINISHED_WANTED",
             "LOCK_NEWS",
             "WAITS_WANTED");
 

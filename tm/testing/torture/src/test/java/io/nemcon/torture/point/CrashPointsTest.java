@@ -101,7 +101,7 @@ class CrashPointsTest {
             Map.entry("io.nemcon.client.session.ServiceSession", Set.of("send")),
             Map.entry("io.nemcon.client.session.Sessions", Set.of("request")),
             Map.entry("io.nemcon.node.ForwardingGroupChannel", CHANNEL_IO_METHODS),
-            Map.entry("io.nemcon.node.GroupChannel", Set.of("propose")),
+            Map.entry("io.nemcon.node.GroupChannel", Set.of("propose", "commitJoined")),
             Map.entry("io.nemcon.server.ledger.LedgerService", Set.of("answer", "reply")),
             Map.entry("io.nemcon.server.ledger.InstanceRequests", Set.of("remove")),
             Map.entry("io.nemcon.server.access.AuthorizedService", Set.of("deny")),
