@@ -73,8 +73,16 @@ final class CallAdmission {
         calls().unreported().forEach(this::askForReport);
     }
 
-    /** Forgets everything, because this node's leadership is over or a new term of it begins. */
+    /**
+     * Forgets everything, because this node's leadership is over or a new term of it begins. The next leader waits for the
+     * services, so they are told to look for it before their next heartbeats are due.
+     */
     void follow(String leader) {
+        if (calls != null) {
+            new LedgerCallFacts(ledger.get())
+                    .services()
+                    .forEach(session -> attachments.tell(session, GroupNews::leaderFound));
+        }
         calls = null;
         takeWaiters().forEach(waiter -> waiter.answer.completeExceptionally(new NotLeaderException(leader)));
     }

@@ -49,8 +49,8 @@ public interface GroupNews {
     default void lockNews(LockNews event) {}
 
     /**
-     * Requests now reach another leader, or the same one over a new connection. The leader knows which session this
-     * connection belongs to only after a heartbeat over it.
+     * Requests now reach another leader, or the same one over a new connection, or the leader has stepped down. The leader
+     * knows which session this connection belongs to only after a heartbeat over it.
      */
     default void leaderFound() {}
 }

@@ -163,6 +163,9 @@ public final class LedgerProtocol {
     /** Notification without content. */
     public static final int FINISHED_WANTED = 11;
 
+    /** Notification without content. */
+    public static final int STEPPED_DOWN = 12;
+
     /** Sessions in one {@link #OWNERS_DISCONNECTED}. */
     static final int DISCONNECTED_MAX = 1_000;
 

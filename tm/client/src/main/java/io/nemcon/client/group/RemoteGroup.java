@@ -410,6 +410,7 @@ public final class RemoteGroup implements GroupChannel {
                     wanted.gtrids().forEach(gtrid -> listener.instanceWanted(wanted.session(), gtrid));
                 }
                 case LedgerProtocol.FINISHED_WANTED -> listener.finishedWanted();
+                case LedgerProtocol.STEPPED_DOWN -> listener.leaderFound();
                 case LedgerProtocol.LOCK_NEWS -> listener.lockNews(LedgerProtocol.decodeLockNews(payload));
                 case LedgerProtocol.WAITS_WANTED -> listener.waitsWanted(WaitCodec.decodeNotice(payload));
                 case LedgerProtocol.WATCH_TOLD -> watches.told(WatchCodec.decodeTold(payload));

@@ -59,6 +59,11 @@ record PushedNotifications(WirePeer peer) implements GroupNews {
     }
 
     @Override
+    public void leaderFound() {
+        push(LedgerProtocol.STEPPED_DOWN, new byte[0]);
+    }
+
+    @Override
     public void lockNews(LockNews event) {
         push(LedgerProtocol.LOCK_NEWS, LedgerProtocol.encodeLockNews(event));
     }

@@ -29,6 +29,7 @@ class RequestNamesTest {
             "CALLS_WANTED",
             "INSTANCE_WANTED",
             "FINISHED_WANTED",
+            "STEPPED_DOWN",
             "LOCK_NEWS",
             "WAITS_WANTED");
 

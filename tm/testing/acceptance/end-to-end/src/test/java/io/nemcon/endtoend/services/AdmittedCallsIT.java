@@ -11,6 +11,7 @@ import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.endtoend.NemconShell;
 import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
@@ -23,6 +24,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -147,6 +149,22 @@ class AdmittedCallsIT extends EndToEnd {
         assertThat(List.of(stock.rows(), billing.rows())).containsExactly(1, 1);
     }
 
+    /** The services' next heartbeats are due only after the transaction's timeout. */
+    @Test
+    void idleServicesReportAtOnceIfTheLeaderHandsOverAndStaysUp() throws Exception {
+        transactions.setTransactionTimeout(30);
+        transactions.begin();
+        stock.serveCall();
+        billing.serveCall();
+        TmNodeProcess before = group.awaitLeader();
+
+        NemconShell.json(group.endpoints()).expect(0, "transfer-leader");
+        assertThat(group.awaitLeader()).isNotSameAs(before);
+        transactions.commit();
+
+        assertThat(List.of(stock.rows(), billing.rows())).containsExactly(1, 1);
+    }
+
     private void transact(int furtherCalls) throws Exception {
         transactions.begin();
         execute(orders.source, WRITE);
@@ -171,7 +189,8 @@ class AdmittedCallsIT extends EndToEnd {
 
         Service(String name) throws SQLException {
             this.name = name;
-            NemconConfig config = NemconConfig.group(group.endpoints()).name(name);
+            NemconConfig config =
+                    NemconConfig.group(group.endpoints()).name(name).sessionTtl(Duration.ofMinutes(5));
             nemcon = teardown.add(HostedClient.open(Host.real(), config, new CountingLines(messages)));
             source = teardown.add(NemconDataSource.builder(nemcon, name)
                     .url(server.url(PostgresServer.SUPERUSER, name))
