@@ -53,7 +53,7 @@ final class RunningStock implements AutoCloseable {
 
     /** The process stands still when it has sent its next vote. */
     void stopAfterVote() throws IOException, InterruptedException {
-        process.tell(ControlProtocol.ARM + " CLIENT_VOTED " + Action.PAUSE);
+        process.tell(ControlProtocol.ARM + " CLIENT_BEFORE_COMMIT " + Action.PAUSE);
         process.hear(ControlProtocol.ARMED, TIMEOUT);
     }
 

@@ -2,7 +2,6 @@ package io.nemcon.springcloud;
 
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.fixtures.process.ParentPipe;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -73,8 +72,8 @@ class StockService {
     }
 
     @GetMapping("/has-transaction")
-    public String hasTransaction(@RequestHeader Map<String, String> headers) {
-        return String.valueOf(headers.keySet().stream().anyMatch(TransactionContext.HEADER::equalsIgnoreCase));
+    public String hasTransaction(@RequestHeader(name = TransactionContext.HEADER, defaultValue = "") String header) {
+        return String.valueOf(!header.isEmpty());
     }
 
     /** Answers with the next line of standard input. */

@@ -29,7 +29,6 @@ public record ParticipantCell(Enum<?> point, KilledRole role, DecidedBy decidedB
         return !(point instanceof CrashPoint crashPoint)
                 || switch (crashPoint) {
                     case CLIENT_ONE_PHASE_COMMITTED,
-                            CLIENT_VOTED,
                             CLIENT_DECIDED,
                             CLIENT_BEFORE_COMMIT,
                             CLIENT_COMMITTED,

@@ -3,6 +3,7 @@ package io.nemcon.torture.beside;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.node.NodeStatus;
+import io.nemcon.torture.point.CrashPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +130,10 @@ final class ParticipantChecker {
         if (cell.isDecidedAtCrashPoint() && !orderExists) {
             violations.add("expected the order, which was decided" + seen);
         }
-        if (!cell.isDecidedAtCrashPoint() && outcome == null && orderExists) {
+        if (!cell.isDecidedAtCrashPoint()
+                && cell.point() != CrashPoint.CLIENT_VOTED
+                && outcome == null
+                && orderExists) {
             violations.add("expected nothing of an order that was not decided" + seen);
         }
         return violations;

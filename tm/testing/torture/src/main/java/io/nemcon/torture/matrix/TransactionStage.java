@@ -46,7 +46,6 @@ enum TransactionStage {
             case CLIENT_BEFORE_DECIDE, CLIENT_BEFORE_VOTE -> REQUESTING_DECISION;
             case NODE_BEFORE_VOTES_ASKED -> COLLECTING_VOTES;
             case NODE_BEFORE_OUTCOME_TOLD,
-                    CLIENT_VOTED,
                     CLIENT_BEFORE_JOINED_OUTCOMES_ASKED,
                     CLIENT_DECIDED,
                     CLIENT_BEFORE_COMMIT,

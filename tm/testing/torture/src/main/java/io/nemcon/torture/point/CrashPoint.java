@@ -113,10 +113,11 @@ public enum CrashPoint {
     CLIENT_FINISHED_REPORTED,
     /** The client is about to join another process's transaction, and has done no work in it yet. */
     CLIENT_BEFORE_JOIN,
-    /** The coordinator has logged that the client joined the transaction. */
+    /** The leader has admitted the client to the transaction. */
     CLIENT_JOINED,
     /** The client is about to send its vote on a joined transaction to the leader. */
     CLIENT_BEFORE_VOTE,
+    /** The vote is handed to the connection. It gets no reply, so the leader may or may not have it. */
     CLIENT_VOTED,
     /** The client is about to query the outcomes of transactions that it has joined. */
     CLIENT_BEFORE_JOINED_OUTCOMES_ASKED,

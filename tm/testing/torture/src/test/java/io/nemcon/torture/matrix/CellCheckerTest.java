@@ -81,7 +81,7 @@ class CellCheckerTest {
 
     @Test
     void partialCommitOrRollbackIsViolationWhenJoinedProcessCrashesAfterVoting() {
-        Cell voted = new Cell(CrashPoint.CLIENT_VOTED, Action.CRASH, MatrixRole.JOINED);
+        Cell voted = new Cell(CrashPoint.CLIENT_BEFORE_COMMIT, Action.CRASH, MatrixRole.JOINED);
 
         assertThat(violations(voted, WorkKind.JOINED, ObservedOutcome.COMMITTED, TRANSFER_PRESENT, TRANSFER_PRESENT))
                 .isEmpty();
