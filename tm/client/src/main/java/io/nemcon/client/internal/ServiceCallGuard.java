@@ -9,6 +9,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,20 +29,31 @@ public final class ServiceCallGuard {
 
     private static final int CAUSES_MAX = 20;
 
+    /** They only cause a warning, so a few are enough. */
+    private static final int UNREACHED_CALLS_MAX = 16;
+
     private static final Pattern USER_INFO_OR_QUERY = Pattern.compile("(?<=://)[^/?]*@|\\?.*");
 
     private final Transaction transaction;
     private final Consumer<String> rollbackMarker;
+    private final Set<String> unreachedCalls;
     private volatile boolean sent;
     private volatile boolean answered;
+
+    /** Guards one call whose failure to connect is not reported at the commit. */
+    public ServiceCallGuard(Transaction transaction, Consumer<String> rollbackMarker) {
+        this(transaction, rollbackMarker, ConcurrentHashMap.newKeySet());
+    }
 
     /**
      * Guards one call in the given transaction.
      *
      * @param rollbackMarker marks the transaction for rollback with a reason, or throws {@link IllegalStateException}
      *     if it is too late for that
+     * @param unreachedCalls the transaction's calls that have failed to connect, and have not been answered since
      */
-    public ServiceCallGuard(Transaction transaction, Consumer<String> rollbackMarker) {
+    public ServiceCallGuard(Transaction transaction, Consumer<String> rollbackMarker, Set<String> unreachedCalls) {
+        this.unreachedCalls = unreachedCalls;
         this.transaction = transaction;
         this.rollbackMarker = rollbackMarker;
     }
@@ -93,8 +105,9 @@ public final class ServiceCallGuard {
         sent = true;
     }
 
-    /** Notes that the service has begun to answer. */
+    /** Notes that the service has begun to answer. The call is not named, so it may repeat any earlier one. */
     public void onAnswer() {
+        unreachedCalls.clear();
         answered = true;
     }
 
@@ -102,6 +115,9 @@ public final class ServiceCallGuard {
     public void onHttpResponse(String call, int status) {
         if (STATUSES_OF_PROXIES.contains(status)) {
             markForRollback(call, "it was answered with the status " + status);
+        }
+        if (!unreachedCalls.isEmpty()) {
+            unreachedCalls.remove(withoutSecrets(call));
         }
         answered = true;
     }
@@ -114,6 +130,8 @@ public final class ServiceCallGuard {
     public void onFailure(String call, @Nullable Throwable failure) {
         if (sent || !isFailureToConnect(failure)) {
             markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
+        } else if (unreachedCalls.size() < UNREACHED_CALLS_MAX) {
+            unreachedCalls.add(withoutSecrets(call));
         }
         answered = true; // This comes last, so that no commit can begin before the mark is set.
     }

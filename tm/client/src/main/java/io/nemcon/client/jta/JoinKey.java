@@ -82,7 +82,8 @@ final class JoinKey {
     static JoinRefusedException refusal(Gtrid gtrid) {
         return new JoinRefusedException(
                 JoinRefusedException.Kind.MALFORMED,
-                "tx " + gtrid + " can't be joined: the header " + TransactionContext.HEADER + " lacks its join key, so"
+                "tx " + gtrid + " can't be joined: the header " + TransactionContext.HEADER
+                        + " has a wrong join key or none, so"
                         + " it does not come from that transaction. Send the header as Nemcon has issued it");
     }
 }

@@ -10,6 +10,7 @@ import io.nemcon.client.session.JoinRequests;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Reason;
+import jakarta.transaction.Status;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +38,15 @@ final class OutgoingCalls {
             "Let that service join (nemcon.services.join, or Nemcon's filter), or do not name"
                     + " it in nemcon.services.called, CalledServices or the predicate of PropagatingHttpClient";
 
+    /** Finds the path in the name of an HTTP call. */
+    private static final Pattern PATH = Pattern.compile("(://[^/]*)/.*");
+
     private final NemconTransaction transaction;
     private final TransactionDeadline deadline;
     private final Environment environment;
     private final Participants participants;
     private final Set<Call> unansweredCalls = ConcurrentHashMap.newKeySet();
+    private final Set<String> unreachedCalls = ConcurrentHashMap.newKeySet();
 
     /**
      * The services whose join has been checked, each with whether it was required to join. Guarded by this, like the
@@ -185,6 +191,22 @@ final class OutgoingCalls {
         }
     }
 
+    /** A fallback may be right to go on without the service, so this is no reason for a rollback. */
+    private void warnOfUnreachedCalls() {
+        for (String call : unreachedCalls) {
+            if (environment
+                    .warnings()
+                    .isFirstOccurrence("unreached " + PATH.matcher(call).replaceFirst("$1"))) {
+                LOG.warn(
+                        "{} is being committed without the work of the call {}, which could not connect. If that work is"
+                                + " needed, throw an exception or call setRollbackOnly() where the call fails or its"
+                                + " fallback answers. This is logged once for each service",
+                        transaction,
+                        call);
+            }
+        }
+    }
+
     /**
      * Makes the commit wait for a check that may mark the transaction rollback-only. A rollback does not wait for it.
      */
@@ -198,6 +220,9 @@ final class OutgoingCalls {
      */
     void awaitChecks(boolean commits) {
         warnOfSharedDatabases();
+        if (commits && !unreachedCalls.isEmpty() && transaction.getStatus() == Status.STATUS_ACTIVE) {
+            warnOfUnreachedCalls();
+        }
         CompletableFuture<?> pending;
         synchronized (this) {
             pending = commits ? CompletableFuture.allOf(pendingJoinChecks, preCommitCheck) : pendingJoinChecks;
@@ -228,7 +253,8 @@ final class OutgoingCalls {
         }
 
         private ServiceCallGuard createGuard() {
-            return new ServiceCallGuard(transaction, transaction.control()::setRollbackOnlyAfterFailedCall);
+            return new ServiceCallGuard(
+                    transaction, transaction.control()::setRollbackOnlyAfterFailedCall, unreachedCalls);
         }
 
         @Override

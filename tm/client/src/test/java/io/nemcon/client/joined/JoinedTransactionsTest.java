@@ -157,7 +157,7 @@ class JoinedTransactionsTest {
             for (Nemcon process : List.of(stock, mail, app)) {
                 assertThatThrownBy(() -> callService(process, guessed, JoinedScope::setRollbackOnly))
                         .isInstanceOf(JoinRefusedException.class)
-                        .hasMessageContaining("lacks its join key")
+                        .hasMessageContaining("has a wrong join key or none")
                         .hasMessageNotContaining(Long.toUnsignedString(genuine.joinKey(), 36));
             }
         }

@@ -52,7 +52,7 @@ record FailedCallsRollBack(Nemcon nemcon) implements Filter {
                 && written.getAsBoolean()) {
             transaction.setRollbackOnly(
                     describe(http, status) + ", although it had written and then failed with " + handled
-                            + ". To commit such work, name the exception in noRollbackFor",
+                            + ". To commit such work, name the exception in noRollbackFor of a @Transactional method",
                     handled);
         }
     }
