@@ -1,5 +1,6 @@
 package io.nemcon.server.metrics;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.LockName;
@@ -41,7 +42,7 @@ class RequestKindsTest {
         for (Field constant : LedgerProtocol.class.getFields()) {
             int method = constant.getInt(null);
             // A proposal is named after its command, and a notification is not a request.
-            if (method != LedgerProtocol.PROPOSE && !constant.getName().equals("OWNERS_DISCONNECTED")) {
+            if (method != LedgerProtocol.PROPOSE && !Set.of("OWNERS_DISCONNECTED", "STEPPED_DOWN").contains(constant.getName())) {
                 assertThat(kinds.of(method, new byte[0])).as(constant.getName()).isNotEqualTo("unknown");
             }
         }
