@@ -1,6 +1,5 @@
 package io.nemcon.server.metrics;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.LockName;
@@ -13,6 +12,7 @@ import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.LedgerProtocol;
 import java.lang.reflect.Field;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RequestKindsTest {
@@ -42,7 +42,8 @@ class RequestKindsTest {
         for (Field constant : LedgerProtocol.class.getFields()) {
             int method = constant.getInt(null);
             // A proposal is named after its command, and a notification is not a request.
-            if (method != LedgerProtocol.PROPOSE && !Set.of("OWNERS_DISCONNECTED", "STEPPED_DOWN").contains(constant.getName())) {
+            if (method != LedgerProtocol.PROPOSE
+                    && !Set.of("OWNERS_DISCONNECTED", "STEPPED_DOWN").contains(constant.getName())) {
                 assertThat(kinds.of(method, new byte[0])).as(constant.getName()).isNotEqualTo("unknown");
             }
         }

@@ -156,6 +156,7 @@ public record Row(
             return "Two PostgreSQL databases with synchronous standbys, " + describeArrivals();
         }
         return switch (workload) {
+            case "services-read" -> "Three services, of which two only read";
             case "services" -> "Three services, each with a PostgreSQL database";
             case "local-one-read" -> "One read in one database";
             case "local-ten-reads" -> "Ten reads in one database";

@@ -15,12 +15,17 @@ final class Summary {
     private static final String TITLE = "Nemcon compared with the alternatives";
     private static final String EMBEDDED = "nemcon-embedded";
     private static final String EMBEDDED_DECIDES = "nemcon-embedded-group";
+    private static final String NODES = "nemcon-3nodes";
     private static final String NODES_DECIDE = "nemcon-3nodes-group";
 
     private record Peer(String system, String name) {}
 
     private static final Peer JOURNAL = new Peer("narayana-artemis", "Narayana, local journal");
     private static final Peer REPLICATED = new Peer("narayana-ha", "Narayana, replicated JDBC store");
+    private static final Peer SEATA_AT = new Peer("seata-at", "Seata AT, one server");
+    private static final Peer SEATA_XA = new Peer("seata-xa", "Seata XA, one server");
+    private static final Peer SEATA_AT_REPLICATED = new Peer("seata-at-ha", "Seata AT, replicated store");
+    private static final Peer SEATA_XA_REPLICATED = new Peer("seata-xa-ha", "Seata XA, replicated store");
 
     /** @param workload a regular expression for its name */
     private record Comparison(String name, String workload, String system, Peer peer) {
@@ -50,16 +55,16 @@ final class Summary {
                     "local-one-read",
                     EMBEDDED,
                     new Peer("local-commits", "plain HikariCP")),
-            new Comparison(
-                    "Three services, three nodes",
-                    "services",
-                    "nemcon-3nodes",
-                    new Peer("seata-at", "Seata AT, one server")),
-            new Comparison(
-                    "Three services, three nodes",
-                    "services",
-                    "nemcon-3nodes",
-                    new Peer("seata-xa", "Seata XA, one server")),
+            new Comparison("Three services, three nodes", "services", NODES, SEATA_XA_REPLICATED),
+            new Comparison("Three services, three nodes", "services", NODES, SEATA_AT_REPLICATED),
+            new Comparison("Three services, three nodes", "services", NODES, SEATA_XA),
+            new Comparison("Three services, three nodes", "services", NODES, SEATA_AT),
+            new Comparison("Three services, two only read", "services-read", NODES, SEATA_XA_REPLICATED),
+            new Comparison("Three services, two only read", "services-read", NODES, SEATA_AT_REPLICATED),
+            new Comparison("Three services, two only read", "services-read", NODES, SEATA_XA),
+            new Comparison("Three services, two only read", "services-read", NODES, SEATA_AT),
+            new Comparison("Three services in undo mode", "services", "nemcon-undo", SEATA_AT_REPLICATED),
+            new Comparison("Three services in undo mode", "services", "nemcon-undo", SEATA_AT),
             new Comparison(
                     "Under a distributed lock, three nodes",
                     "guarded",

@@ -10,7 +10,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The options of a run, which {@link SeataBenchmark} describes. Immutable. */
-record Options(List<SystemName> systems, List<Integer> threads, Duration warmUp, Duration measured, int rounds) {
+record Options(
+        List<SystemName> systems,
+        List<Workload> workloads,
+        List<Integer> threads,
+        Duration warmUp,
+        Duration measured,
+        int rounds) {
 
     /** Connections beyond one for each client, for the second phase and other background work. */
     private static final int SPARE_CONNECTIONS = 8;
@@ -20,6 +26,7 @@ record Options(List<SystemName> systems, List<Integer> threads, Duration warmUp,
                 list("systems", "nemcon-3nodes,seata-at,seata-xa,local").stream()
                         .map(SystemName::of)
                         .toList(),
+                list("workloads", "writes,reads").stream().map(Workload::of).toList(),
                 list("threads", "1,8,32").stream()
                         .map(count -> number("threads", count))
                         .toList(),

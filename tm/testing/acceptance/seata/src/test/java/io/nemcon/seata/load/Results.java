@@ -11,16 +11,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Collects the measured turns, and formats them as a table. Not thread-safe. */
+/** Collects the measured turns of one workload, and formats them as a table. Not thread-safe. */
 final class Results {
 
     private record Cell(SystemName system, int threads) {}
 
     private final Options options;
+    private final Workload workload;
     private final Map<Cell, List<Double>> rates = new HashMap<>();
     private final Map<SystemName, Long> failed = new HashMap<>();
 
-    Results(Options options) {
+    Results(Options options, Workload workload) {
+        this.workload = workload;
         this.options = options;
     }
 
@@ -32,21 +34,20 @@ final class Results {
 
     String table() {
         StringBuilder table = new StringBuilder(format(
-                "Transactions a second: median (lowest-highest) of %d rounds%n%-26s", options.rounds(), "system"));
+                "Transactions a second, with %s in the called services: median (lowest-highest) of %d rounds%n%-30s",
+                workload, options.rounds(), "system"));
         options.threads()
                 .forEach(threads -> table.append(format("%20s", threads + (threads == 1 ? " thread" : " threads"))));
         table.append(format("%18s%n", "failed requests"));
         options.systems().forEach(system -> table.append(row(system)));
-        if (options.systems().contains(SystemName.NEMCON_3NODES)) {
-            options.systems().stream()
-                    .filter(system -> system != SystemName.NEMCON_3NODES)
-                    .forEach(system -> table.append(ratios(system)));
-        }
+        options.systems().stream().filter(SystemName::isNemcon).forEach(ours -> options.systems().stream()
+                .filter(other -> !other.isNemcon())
+                .forEach(other -> table.append(ratios(ours, other))));
         return table.toString();
     }
 
     private String row(SystemName system) {
-        StringBuilder row = new StringBuilder(format("%-26s", system));
+        StringBuilder row = new StringBuilder(format("%-30s", system));
         for (int threads : options.threads()) {
             List<Double> all = sorted(system, threads);
             row.append(format("%20s", format("%.0f (%.0f-%.0f)", median(all), all.get(0), all.get(all.size() - 1))));
@@ -55,10 +56,10 @@ final class Results {
     }
 
     /** Divides within each round, so that a change in the speed of the machine cancels out. */
-    private String ratios(SystemName other) {
-        StringBuilder row = new StringBuilder(format("%-26s", SystemName.NEMCON_3NODES + " / " + other));
+    private String ratios(SystemName system, SystemName other) {
+        StringBuilder row = new StringBuilder(format("%-30s", system + " / " + other));
         for (int threads : options.threads()) {
-            List<Double> ours = rates.get(new Cell(SystemName.NEMCON_3NODES, threads));
+            List<Double> ours = rates.get(new Cell(system, threads));
             List<Double> theirs = rates.get(new Cell(other, threads));
             List<Double> paired = IntStream.range(0, ours.size())
                     .mapToObj(round -> ours.get(round) / theirs.get(round))
@@ -70,13 +71,15 @@ final class Results {
         return row + format("%n");
     }
 
-    /** Returns the turns in the form that {@code nemcon bench report} reads. */
-    String json() {
+    /** Returns the turns of all workloads in the form that {@code nemcon bench report} reads. */
+    static String json(Options options, List<Results> all) {
         return OneLineJson.of(json -> {
             json.writeArrayFieldStart("rounds");
-            for (SystemName system : options.systems()) {
-                for (int threads : options.threads()) {
-                    writeTurns(json, new Cell(system, threads));
+            for (Results results : all) {
+                for (SystemName system : options.systems()) {
+                    for (int threads : options.threads()) {
+                        results.writeTurns(json, new Cell(system, threads));
+                    }
                 }
             }
             json.writeEndArray();
@@ -92,7 +95,7 @@ final class Results {
     private void writeTurns(JsonGenerator json, Cell cell) throws IOException {
         for (double rate : rates.get(cell)) {
             json.writeStartObject();
-            json.writeStringField("workload", "services");
+            json.writeStringField("workload", workload.reportName());
             json.writeStringField("system", cell.system().toString());
             json.writeNumberField("threads", cell.threads());
             json.writeNumberField("tps", rate);

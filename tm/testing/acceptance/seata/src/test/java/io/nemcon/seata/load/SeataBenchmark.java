@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Timeout;
  * These options are shown with their defaults:
  *
  * <pre>
- * -Dsystems=nemcon-3nodes,seata-at,seata-xa,local
+ * -Dsystems=nemcon-3nodes,seata-at,seata-xa,local    also nemcon-undo, seata-at-ha and seata-xa-ha
+ * -Dworkloads=writes,reads    what the called services do
  * -Dthreads=1,8,32    numbers of client threads
  * -Dwarmup=300        seconds of load on each system before the first round
  * -Dseconds=15        measured seconds of a turn
@@ -70,11 +71,14 @@ class SeataBenchmark {
         for (Deployment deployment : deployments) {
             warmUp(deployment);
         }
-        Results results = measure(deployments);
-        System.out.printf("%n%s%n", results.table());
+        List<Results> results = new ArrayList<>();
+        for (Workload workload : options.workloads()) {
+            results.add(measure(deployments, workload));
+        }
+        results.forEach(one -> System.out.printf("%n%s%n", one.table()));
         String out = System.getProperty("out", "");
         if (!out.isEmpty()) {
-            Files.writeString(Path.of(out), results.json() + "\n");
+            Files.writeString(Path.of(out), Results.json(options, results) + "\n");
         }
         System.out.println(Conditions.describe(options, deployments.get(0).databases()));
     }
@@ -92,18 +96,21 @@ class SeataBenchmark {
     private void warmUp(Deployment deployment) throws Exception {
         for (long left = options.warmUp().toSeconds(); left > 0; left -= WARM_UP_STEP_SECONDS) {
             Duration step = Duration.ofSeconds(Math.min(left, WARM_UP_STEP_SECONDS));
-            runTurn("warm-up", deployment, options.threadsMax(), step);
+            for (Workload workload : options.workloads()) {
+                Duration share = step.dividedBy(options.workloads().size());
+                runTurn("warm-up", deployment, workload, options.threadsMax(), share);
+            }
         }
     }
 
     /** Each round begins with another system, so that none is always the first or the last. */
-    private Results measure(List<Deployment> deployments) throws Exception {
-        Results results = new Results(options);
+    private Results measure(List<Deployment> deployments, Workload workload) throws Exception {
+        Results results = new Results(options, workload);
         List<Deployment> order = new ArrayList<>(deployments);
         for (int round = 1; round <= options.rounds(); round++) {
             for (int threads : options.threads()) {
                 for (Deployment deployment : order) {
-                    Turn turn = runTurn("round " + round, deployment, threads, options.measured());
+                    Turn turn = runTurn("round " + round, deployment, workload, threads, options.measured());
                     results.add(deployment.system(), threads, turn);
                 }
             }
@@ -112,21 +119,25 @@ class SeataBenchmark {
         return results;
     }
 
-    private static Turn runTurn(String label, Deployment deployment, int threads, Duration measured) throws Exception {
+    private static Turn runTurn(String label, Deployment deployment, Workload workload, int threads, Duration measured)
+            throws Exception {
         Audit audit = new Audit(deployment);
-        Turn turn = Turn.run(deployment.url(), threads, measured);
+        Turn turn = Turn.run(deployment.url(), workload, threads, measured);
         long endNs = System.nanoTime();
         System.out.printf(
                 Locale.ROOT,
-                "%s, %s, threads=%d: %.0f transactions a second, %d failed%n",
+                "%s, %s, %s, threads=%d: %.0f transactions a second, %d failed%n",
                 label,
                 deployment.system(),
+                workload,
                 threads,
                 turn.commitsPerSecond(),
                 turn.failed());
         turn.firstFailure().ifPresent(failure -> System.out.println("    first failure: " + failure));
         // A request that failed may have been committed all the same.
-        audit.requireWholeTransfers(turn.committed(), turn.committed() + turn.failed());
+        int transfersEach = workload == Workload.WRITES ? 1 : 0;
+        audit.requireWholeTransfers(
+                transfersEach * turn.committed(), transfersEach * (turn.committed() + turn.failed()));
         System.out.printf(
                 "    the money is unchanged; the second phase and the count took %d ms%n",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - endNs));

@@ -36,7 +36,12 @@ final class TransferClient implements AutoCloseable {
 
     /** Returns a description of the failure, or nothing if the transfer was committed. */
     Optional<String> transfer() {
-        return post("/transfer?fail=false");
+        return send(Workload.WRITES);
+    }
+
+    /** Like {@link #transfer}, for a transaction of any workload. */
+    Optional<String> send(Workload workload) {
+        return post(workload.path());
     }
 
     /** Like {@link #transfer}, but asks the third service to fail after it has changed its row. */

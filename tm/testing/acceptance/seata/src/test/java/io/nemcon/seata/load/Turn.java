@@ -17,6 +17,7 @@ final class Turn {
     /** Time that is not measured, so that the second phase of Seata's AT mode, which lags a second, is under way. */
     private static final Duration LEAD_IN = Duration.ofSeconds(2);
 
+    private final Workload workload;
     private final Duration measured;
     private final long startNs = System.nanoTime() + LEAD_IN.toNanos();
     private final LongAdder committed = new LongAdder();
@@ -24,14 +25,15 @@ final class Turn {
     private final LongAdder failed = new LongAdder();
     private final AtomicReference<String> firstFailure = new AtomicReference<>();
 
-    private Turn(Duration measured) {
+    private Turn(Workload workload, Duration measured) {
+        this.workload = workload;
         this.measured = measured;
     }
 
     /** Returns when all requests are answered. */
-    static Turn run(String url, int threads, Duration measured) throws Exception {
+    static Turn run(String url, Workload workload, int threads, Duration measured) throws Exception {
         try (TransferClient client = new TransferClient(url, threads)) {
-            Turn turn = new Turn(measured);
+            Turn turn = new Turn(workload, measured);
             turn.runThreads(client, threads);
             return turn;
         }
@@ -51,7 +53,7 @@ final class Turn {
 
     private void transferUntilTheEnd(TransferClient client) {
         while (System.nanoTime() - startNs < measured.toNanos()) {
-            client.transfer().ifPresentOrElse(this::onFailure, this::onCommit);
+            client.send(workload).ifPresentOrElse(this::onFailure, this::onCommit);
         }
     }
 

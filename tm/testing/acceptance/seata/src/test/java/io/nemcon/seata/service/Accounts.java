@@ -23,4 +23,10 @@ public class Accounts {
         int account = 1 + ThreadLocalRandom.current().nextInt(COUNT);
         database.update("UPDATE account SET balance = balance + ? WHERE id = ?", amount, account);
     }
+
+    @Transactional
+    public String readRandomAccount() {
+        int account = 1 + ThreadLocalRandom.current().nextInt(COUNT);
+        return String.valueOf(database.queryForObject("SELECT balance FROM account WHERE id = ?", Long.class, account));
+    }
 }

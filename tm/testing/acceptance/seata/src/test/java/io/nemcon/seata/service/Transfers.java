@@ -1,6 +1,7 @@
 package io.nemcon.seata.service;
 
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -47,6 +48,21 @@ public class Transfers {
         if (fail) {
             throw new IllegalStateException(REQUESTED_FAILURE);
         }
+    }
+
+    /** Runs in the first service, and writes a row there without changing its balance. The other two only read. */
+    @PostMapping("/review")
+    void review() {
+        transaction.run(() -> {
+            accounts.addToRandomAccount(0);
+            second.get().uri("/balance").retrieve().body(String.class);
+            third.get().uri("/balance").retrieve().body(String.class);
+        });
+    }
+
+    @GetMapping("/balance")
+    String balance() {
+        return accounts.readRandomAccount();
     }
 
     private static void callCredit(RestClient service, boolean fail) {

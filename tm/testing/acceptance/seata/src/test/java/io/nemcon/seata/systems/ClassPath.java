@@ -28,8 +28,8 @@ public record ClassPath(List<Path> entries) {
     /** Services have the same libraries in all systems, except that none has the jars of another system. */
     static ClassPath ofServices(SystemName system) {
         return switch (system) {
-            case NEMCON_3NODES -> ofThisProcess().without("seata-");
-            case SEATA_AT, SEATA_XA -> ofThisProcess().without("nemcon-");
+            case NEMCON_3NODES, NEMCON_UNDO -> ofThisProcess().without("seata-");
+            case SEATA_AT, SEATA_XA, SEATA_AT_HA, SEATA_XA_HA -> ofThisProcess().without("nemcon-");
             case LOCAL -> ofThisProcess().without("seata-").without("nemcon-");
         };
     }

@@ -49,6 +49,12 @@ public final class Databases {
         return new Databases(servers);
     }
 
+    void useUndoLog() throws SQLException {
+        for (BankServer server : servers) {
+            server.useUndoLog("account");
+        }
+    }
+
     BankLogin login(int service, String application) {
         return servers.get(service).login(application);
     }

@@ -10,6 +10,7 @@ import io.nemcon.seata.service.BankService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,10 @@ public record Deployment(SystemName system, Databases databases, String url) {
         BootLauncher launcher = new BootLauncher(folder, setup.jvmOptions(), teardown);
         Databases databases = Databases.start(SERVICES, folder, setup.connections(), teardown);
         Map<String, String> common = new HashMap<>(startCoordinator(system, setup, launcher));
+        if (system == SystemName.NEMCON_UNDO) {
+            databases.useUndoLog();
+            common.put("spring.datasource.mode", "undo");
+        }
         List<Integer> ports = FreePorts.find(SERVICES.size());
         common.put("spring.profiles.active", system.profile());
         common.put("bank.connections", String.valueOf(setup.connections()));
@@ -50,15 +55,17 @@ public record Deployment(SystemName system, Databases databases, String url) {
 
     /** Returns the properties with which the services use the coordinator. */
     private static Map<String, String> startCoordinator(SystemName system, Setup setup, BootLauncher launcher)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, SQLException {
         return switch (system) {
-            case NEMCON_3NODES -> {
+            case NEMCON_3NODES, NEMCON_UNDO -> {
                 JvmLaunch jvm = JvmLaunch.plain(setup.jvmOptions());
                 TmGroup group = launcher.teardown().add(TmGroup.start(launcher.folder(), NODES, jvm));
                 yield Map.of("nemcon.group", group.endpoints());
             }
-            case SEATA_AT -> SeataServer.start(launcher, setup, "AT");
-            case SEATA_XA -> SeataServer.start(launcher, setup, "XA");
+            case SEATA_AT -> SeataServer.start(launcher, setup, "AT", Map.of());
+            case SEATA_XA -> SeataServer.start(launcher, setup, "XA", Map.of());
+            case SEATA_AT_HA -> SeataServer.start(launcher, setup, "AT", ReplicatedStore.start(launcher, setup));
+            case SEATA_XA_HA -> SeataServer.start(launcher, setup, "XA", ReplicatedStore.start(launcher, setup));
             case LOCAL -> Map.of();
         };
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
-/** One Seata server, which keeps its transactions in a local file and is not replicated. */
+/** One Seata server, which keeps its transactions in a local file or in a {@link ReplicatedStore}. */
 public final class SeataServer {
 
     private static final String MAIN = "io.seata.server.ServerApplication";
@@ -27,12 +27,18 @@ public final class SeataServer {
         return settings;
     }
 
-    /** Starts a server, and returns the properties with which a service uses it in this mode, AT or XA. */
-    static Map<String, String> start(BootLauncher launcher, Setup setup, String mode) throws IOException {
+    /**
+     * Starts a server, and returns the properties with which a service uses it in this mode, AT or XA.
+     *
+     * @param store the properties of another store than the file
+     */
+    static Map<String, String> start(BootLauncher launcher, Setup setup, String mode, Map<String, String> store)
+            throws IOException {
         List<Integer> ports = FreePorts.find(2);
         int port = ports.get(0);
         Path folder = launcher.folder();
         Map<String, String> server = settings(setup);
+        server.putAll(store);
         server.put("server.servicePort", String.valueOf(port));
         server.put("server.port", String.valueOf(ports.get(1))); // The web console cannot be switched off.
         server.put("seata.store.file.dir", folder.resolve("seata-store").toString());
