@@ -32,6 +32,12 @@ final class InnoDbPrimary {
     /** Longer names are cut, so that the id stays within its limit. */
     private static final int HOST_LENGTH_MAX = 120;
 
+    /**
+     * A server tells its start only to the second. No work begins in that second, because a restart within it would get
+     * the same name, and nobody would look for lost commits.
+     */
+    private static final String AWAIT_NEXT_SECOND = "DO SLEEP(1 - MICROSECOND(NOW(6)) / 1000000)";
+
     private InnoDbPrimary() {}
 
     static boolean isOnlyPrimary(Connection connection) throws SQLException {
@@ -62,15 +68,23 @@ final class InnoDbPrimary {
             return "";
         }
         try (Statement statement = connection.createStatement()) {
+            String server;
+            boolean justStarted;
             try (ResultSet row = statement.executeQuery("SELECT LEFT(@@hostname, " + HOST_LENGTH_MAX + "), @@port, "
-                    + ConnectionOwners.serverStarted(connection))) {
+                    + ConnectionOwners.serverStarted(connection) + ", UNIX_TIMESTAMP()")) {
                 row.next();
                 long started = row.getLong(3);
-                return started == 0
-                        ? ""
-                        : "the server " + row.getString(1) + ":" + row.getString(2) + " that was started at "
-                                + Instant.ofEpochSecond(started);
+                if (started == 0) {
+                    return "";
+                }
+                justStarted = row.getLong(4) == started;
+                server = "the server " + row.getString(1) + ":" + row.getString(2) + " that was started at "
+                        + Instant.ofEpochSecond(started);
             }
+            if (justStarted) {
+                statement.execute(AWAIT_NEXT_SECOND);
+            }
+            return server;
         } catch (SQLException e) {
             if (!isUnsupported(e)) {
                 throw e;
