@@ -178,7 +178,7 @@ final class Admission {
         }
         database.beforeOwnTransactions(pooled);
         if (seen && commits.isIntact(pooled)) {
-            return true;
+            return isCurrent(known) || check(pooled);
         }
         known.connections.remove(physical);
         String own = database.lifeOf(pooled);
@@ -196,9 +196,19 @@ final class Admission {
         if (!incarnation.equals(known.incarnation)) {
             admit(incarnation, own == null ? new PlacePosition<>(() -> null) : database.whereaboutsOf(pooled), pooled);
             known.incarnation = incarnation;
+        } else if (!isCurrent(known)) {
+            return check(pooled);
         }
         known.connections.put(physical, true);
         return true;
+    }
+
+    /**
+     * Whether no other thread has found a loss during this one's check. Lost commits are forgotten once their incident is
+     * open, so the check would have found nothing missing.
+     */
+    private boolean isCurrent(Admitted known) {
+        return admitted == known && registrar.suspension(name) == known.suspension;
     }
 
     private void admit(String incarnation, Position<SQLException> own, Connection pooled) throws SQLException {
