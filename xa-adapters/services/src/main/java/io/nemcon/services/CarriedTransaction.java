@@ -70,6 +70,15 @@ public final class CarriedTransaction {
     }
 
     /**
+     * Like {@link #answered()}. If an earlier call of this name could not connect, the commit no longer warns of it.
+     *
+     * @param call names the call as for {@link #failed}
+     */
+    public void answered(String call) {
+        guard.onAnswer(call);
+    }
+
+    /**
      * Notes the status of an HTTP answer. After 502, 503 and 504 the call counts as {@link #failed}: a proxy may have
      * lost the service's answer, and whoever repeats the call then gives it a new number.
      *

@@ -105,10 +105,17 @@ public final class ServiceCallGuard {
         sent = true;
     }
 
-    /** Notes that the service has begun to answer. The call is not named, so it may repeat any earlier one. */
+    /** Notes that the service has begun to answer. */
     public void onAnswer() {
-        unreachedCalls.clear();
         answered = true;
+    }
+
+    /** Like {@link #onAnswer()}, and makes up for an earlier call of that name that could not connect. */
+    public void onAnswer(String call) {
+        if (!unreachedCalls.isEmpty()) {
+            unreachedCalls.remove(withoutSecrets(call));
+        }
+        onAnswer();
     }
 
     /** Notes an HTTP response, and marks the transaction for rollback if a proxy may have sent it. */
@@ -116,10 +123,7 @@ public final class ServiceCallGuard {
         if (STATUSES_OF_PROXIES.contains(status)) {
             markForRollback(call, "it was answered with the status " + status);
         }
-        if (!unreachedCalls.isEmpty()) {
-            unreachedCalls.remove(withoutSecrets(call));
-        }
-        answered = true;
+        onAnswer(call);
     }
 
     /**

@@ -53,6 +53,19 @@ class UnreachedCallTest {
     }
 
     @Test
+    void theAnswerOfAnotherRemoteMethodDoesNotHideTheCall() throws Exception {
+        transactions.begin();
+        call().onFailure("shop.Stock/Take", new ConnectException());
+        call().onFailure("shop.Billing/Pay", new ConnectException());
+        call().onAnswer("shop.Billing/Pay");
+        call().onAnswer();
+        transactions.commit();
+
+        assertThat(log.list).singleElement().satisfies(event -> assertThat(event.getFormattedMessage())
+                .contains("without the work of the call shop.Stock/Take,"));
+    }
+
+    @Test
     void aSuccessfulRetryOrARollbackIsNotReported() throws Exception {
         transactions.begin();
         call().onFailure("POST http://stock/take", new ConnectException());

@@ -70,7 +70,7 @@ public final class PropagatingDubboFilter implements ClusterFilter {
                         if (thrown != null) {
                             carried.failed(call, thrown);
                         } else if (!answersLater) {
-                            carried.answered();
+                            carried.answered(call);
                         }
                     });
         } catch (RpcException failed) {

@@ -49,7 +49,7 @@ final class Streams {
 
         @Override
         public void onNext(A answer) {
-            carried.answered();
+            carried.answered(call);
             answers.onNext(answer);
         }
 
@@ -62,7 +62,7 @@ final class Streams {
         @Override
         public void onCompleted() {
             carried.received(call, true, null);
-            carried.answered();
+            carried.answered(call);
             answers.onCompleted();
         }
     }

@@ -107,7 +107,7 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
         return new SimpleForwardingClientCallListener<>(answers) {
             @Override
             public void onHeaders(Metadata headers) {
-                carried.answered();
+                carried.answered(method.getFullMethodName());
                 super.onHeaders(headers);
             }
 
@@ -115,7 +115,7 @@ public final class PropagatingGrpcCalls implements ClientInterceptor {
             public void onClose(Status status, Metadata trailers) {
                 carried.received(String.valueOf(method.getServiceName()), status.isOk(), trailers.get(RECEIPT));
                 if (status.isOk()) {
-                    carried.answered();
+                    carried.answered(method.getFullMethodName());
                 } else {
                     carried.failed(method.getFullMethodName(), status.asRuntimeException());
                 }
