@@ -42,6 +42,9 @@ final class Fates {
         /** Whether its YES was handed to a sender. Only for processes that joined the transaction. */
         boolean promised;
 
+        /** Whether a person has ended it. */
+        boolean endedByHand;
+
         Known(BranchId id, SimDatabase database) {
             this.id = id;
             this.database = database;

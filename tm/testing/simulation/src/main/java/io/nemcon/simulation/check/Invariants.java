@@ -348,6 +348,7 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
 
     /** Notes a branch that a person ended by hand. Of a database that was set back the group notices the whole. */
     private void endedByHand(Known branch, Transaction transaction) {
+        branch.endedByHand = true;
         if (!branch.setBack) {
             endedByHand.put(branch.id, branch);
         }

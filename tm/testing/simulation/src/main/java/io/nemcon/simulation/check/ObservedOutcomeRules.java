@@ -67,15 +67,19 @@ final class ObservedOutcomeRules {
         }
     }
 
-    /**
-     * Called when a process that joined is told how its work ended. If a person has ended a branch, a plain XA resource
-     * can't say how, so the same exception applies as for the owner.
-     */
+    /** Called when a process that joined is told how its work ended, which a person may have ended against the decision. */
     void joinedTold(String app, Gtrid gtrid, int status) {
         Outcome truth = decisions.outcome(gtrid);
         boolean wrong = status == Status.STATUS_COMMITTED && truth != Outcome.COMMITTED
                 || status == Status.STATUS_ROLLEDBACK && truth != Outcome.ABORTED;
-        if (wrong && !fates.of(gtrid).disturbed) {
+        Transaction transaction = fates.of(gtrid);
+        boolean byHand = transaction.disturbed
+                && transaction.has(status == Status.STATUS_COMMITTED ? Fate.COMMITTED : Fate.ROLLED_BACK);
+        // A plain XA resource answers the commit of a branch that is gone with XAER_RMERR, which means rolled back.
+        boolean goneAtCommit = status == Status.STATUS_ROLLEDBACK
+                && truth == Outcome.COMMITTED
+                && transaction.branches.values().stream().anyMatch(one -> one.isJoined() && one.endedByHand);
+        if (wrong && !byHand && !goneAtCommit) {
             violated(app + ", which joined " + TraceFormat.of(gtrid) + ", is told status " + status
                     + ", and the log says " + truth);
         }
