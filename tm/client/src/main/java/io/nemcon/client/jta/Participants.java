@@ -101,6 +101,9 @@ final class Participants {
 
     /** Returns the resources that this process uses, and in whose databases another one has written. */
     synchronized List<ResourceName> resourcesWrittenByOthers() {
+        if (writeHashesBySession.isEmpty()) {
+            return List.of();
+        }
         return branches.all().stream()
                 .filter(branch -> branch.branch() instanceof JdbcBranch)
                 .map(Enlistment::resource)
