@@ -76,8 +76,8 @@ public final class ServiceSession {
     }
 
     /**
-     * Refuses further calls. If no transaction is left, it tells the group so. Otherwise the end of the session would
-     * roll back other transactions at a change of leader.
+     * Refuses further calls. If no transaction is left, it tells the group so, because a new leader rolls back older
+     * transactions when a session that still serves calls has ended.
      */
     CompletableFuture<Result> withdraw() {
         DescribeService last;

@@ -22,7 +22,7 @@ public sealed interface CallAnswer {
     /** The leader still waits for reports of what earlier leaders have admitted. Ask again. */
     record NotYet() implements CallAnswer {}
 
-    /** The transaction takes no more calls, although it is not decided yet. */
+    /** The transaction takes no more calls. */
     record Closed(String why) implements CallAnswer {}
 
     /** The ledger would refuse the join with this result. */
