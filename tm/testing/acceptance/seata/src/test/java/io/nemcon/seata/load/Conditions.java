@@ -28,7 +28,8 @@ final class Conditions {
                 "Java " + Runtime.version() + " on " + Runtime.getRuntime().availableProcessors()
                         + " processors; the services and the coordinators run with "
                         + String.join(" ", setup.jvmOptions()),
-                "Warm-up of " + options.warmUp().toSeconds() + " s for each system, turns of "
+                "Each system was warmed up until its compilers took at most " + SeataBenchmark.WARM_COMPILER_PERCENT
+                        + " % of its JVMs' processor time; turns of "
                         + options.measured().toSeconds() + " s");
     }
 }

@@ -30,7 +30,7 @@ record Options(
                 list("threads", "1,8,32").stream()
                         .map(count -> number("threads", count))
                         .toList(),
-                Duration.ofSeconds(number("warmup", System.getProperty("warmup", "300"))),
+                Duration.ofSeconds(number("warmup", System.getProperty("warmup", "900"))),
                 Duration.ofSeconds(number("seconds", System.getProperty("seconds", "15"))),
                 number("rounds", System.getProperty("rounds", "3")));
     }

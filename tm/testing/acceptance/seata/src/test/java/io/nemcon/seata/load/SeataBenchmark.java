@@ -10,8 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dsystems=nemcon-3nodes,seata-at,seata-xa,local    also nemcon-undo, seata-at-ha and seata-xa-ha
  * -Dworkloads=writes,reads    what the called services do
  * -Dthreads=1,8,32    numbers of client threads
- * -Dwarmup=300        seconds of load on each system before the first round
+ * -Dwarmup=900        the run fails if a system is not warm after so many seconds of load
  * -Dseconds=15        measured seconds of a turn
  * -Drounds=3
  * -Dout=              absolute path of a result file for nemcon bench report
@@ -43,9 +47,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class SeataBenchmark {
 
-    private static final long WARM_UP_STEP_SECONDS = 30;
+    private static final Duration WARM_UP_TURN = Duration.ofSeconds(3);
+
+    /** A system is warm once its compilers take no more than this share of its JVMs' processor time under load. */
+    static final int WARM_COMPILER_PERCENT = 10;
 
     private final Options options = Options.fromSystemProperties();
+    private final Map<SystemName, Set<Long>> jvms = new EnumMap<>(SystemName.class);
 
     @Test
     void transactionOverThreeServices() throws Exception {
@@ -85,22 +93,41 @@ class SeataBenchmark {
 
     private Deployment start(SystemName system, Path folder, Teardown teardown) throws Exception {
         System.out.println("starting " + system);
+        Set<Long> others = CompilerLoad.startedJvms();
         Deployment deployment = Deployment.start(system, options.setup(), folder, teardown);
+        Set<Long> own = new HashSet<>(CompilerLoad.startedJvms());
+        own.removeAll(others);
+        jvms.put(system, own);
         Audit.checkAtomicity(deployment);
         System.out.println(system + ": a failure in the third service rolled back "
                 + (system.isAtomic() ? "all three databases" : "nothing, as expected without a coordinator"));
         return deployment;
     }
 
-    /** Runs in steps, whose figures show whether the throughput has stopped rising. */
+    /** Repeats all turns of a round until the compilers have little left to do. */
     private void warmUp(Deployment deployment) throws Exception {
-        for (long left = options.warmUp().toSeconds(); left > 0; left -= WARM_UP_STEP_SECONDS) {
-            Duration step = Duration.ofSeconds(Math.min(left, WARM_UP_STEP_SECONDS));
-            for (Workload workload : options.workloads()) {
-                Duration share = step.dividedBy(options.workloads().size());
-                runTurn("warm-up", deployment, workload, options.threadsMax(), share);
+        Set<Long> own = jvms.get(deployment.system());
+        long startNs = System.nanoTime();
+        double percent;
+        do {
+            if (System.nanoTime() - startNs > options.warmUp().toNanos()) {
+                throw new IllegalStateException(deployment.system() + " is not warm yet; raise -Dwarmup");
             }
-        }
+            CompilerLoad before = CompilerLoad.of(own);
+            for (Workload workload : options.workloads()) {
+                for (int threads : options.threads()) {
+                    runTurn("warm-up", deployment, workload, threads, WARM_UP_TURN);
+                }
+            }
+            percent = CompilerLoad.of(own).percentSince(before);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s: after %d s its compilers take %.0f %% of the processor time of its %d JVMs%n",
+                    deployment.system(),
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs),
+                    percent,
+                    own.size());
+        } while (percent > WARM_COMPILER_PERCENT);
     }
 
     /** Each round begins with another system, so that none is always the first or the last. */
