@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:promoted, or it was a voter already",
-            "1:refused: it is not a member, does not answer, or the group would lose its majority",
+            "1:refused: it is not a member, does not answer, the group would lose its majority, or its only voter"
+                    + " lacks group.founding=manual",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so it may have been promoted; check with 'nemcon member list'"

@@ -245,6 +245,7 @@ public final class GroupMembers implements AutoCloseable {
             return CompletableFuture.completedFuture(false);
         }
         refuseIf(rulesByNow().refusalOfPromotion(node));
+        refuseIf(rules.refusalOfGrowth(log.report().mayFoundAgain()));
         if (dryRun) {
             return done();
         }

@@ -52,6 +52,19 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
         return refusalOfVoters(voters, "with " + node);
     }
 
+    /**
+     * Returns why the only voter can't get a second one; empty if it can, or has one.
+     *
+     * @param leaderFoundsAlone whether the leader would found a group by itself if its folder were empty
+     */
+    String refusalOfGrowth(boolean leaderFoundsAlone) {
+        return leaderFoundsAlone && votersBut(leader).isEmpty()
+                ? leader
+                        + " is configured as a group of its own, so it could found a second group beside this one after"
+                        + " losing its disk: set group.founding=manual there, restart it, and repeat the command"
+                : "";
+    }
+
     /** Returns why this node can't become the leader; empty if it can. */
     String refusalOfLeader(WireEndpoint node) {
         Optional<Member> found = find(node);

@@ -220,17 +220,47 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(nodes.node(2).state().leader()).isEmpty();
     }
 
-    /** Starts node 0 as a group of its own, and adds the other two as voters. Returns the setting of node 0. */
+    @Test
+    void aSingleNodeGetsASecondVoterOnlyWhenItCanNoLongerFoundAGroupByItself() throws Exception {
+        createNodes(2);
+        String alone = "group.nodes=" + nodes.address(0);
+        nodes.start(0, alone, AT_ONCE);
+        nodes.start(1, alone, "group.join=true");
+        Nemcon shop = connect(nodes.address(0), "shop");
+        long before = nextToken(shop);
+        operator().expect(0, "member", "add", nodes.address(1));
+
+        assertThat(operator().expect(1, "member", "promote", nodes.address(1))).contains(MANUAL);
+        nodes.stop(0);
+        nodes.start(0, alone, MANUAL);
+        eventually().untilAsserted(() -> operator().expect(0, "member", "promote", nodes.address(1)));
+        eventually().untilAsserted(() -> assertThat(nextToken(shop)).isGreaterThan(before));
+
+        nodes.stop(1);
+        nodes.loseDisk(0);
+        nodes.start(0, alone, MANUAL, AT_ONCE);
+        eventually().untilAsserted(() -> assertThat(status()).contains("nemcon group found"));
+        assertThat(nodes.node(0).state().term()).isZero();
+    }
+
+    /**
+     * Grows a group of node 0 to three voters, and leaves node 0 with automatic founding, as earlier releases did. Returns
+     * its setting.
+     */
     private String growFromOneNode() throws Exception {
         createNodes(3);
         String alone = "group.nodes=" + nodes.address(0);
-        nodes.start(0, alone, AT_ONCE);
+        nodes.start(0, alone, MANUAL);
+        new NemconShell("--nodes", nodes.address(0), "--timeout", "60s").expect(0, "group", "found");
         for (int node : List.of(1, 2)) {
             nodes.start(node, alone, "group.join=true");
             operator().expect(0, "member", "add", nodes.address(node));
             operator().expect(0, "member", "promote", nodes.address(node));
         }
+        nodes.stop(0);
+        nodes.start(0, alone);
         nodes.awaitLeader();
+        eventually().until(() -> nodes.node(0).ledgerNode().groupId() != 0);
         return alone;
     }
 
@@ -238,7 +268,8 @@ class GroupIdentityIT extends EndToEnd {
     void theFirstNodeOfAGrownGroupFoundsNoSecondOneAfterItHasLostItsDisk() throws Exception {
         String alone = growFromOneNode();
         String first = nodes.address(0);
-        assertThat(status()).contains(first + " is still configured as a group of its own", "group.founding=manual");
+        eventually().untilAsserted(() -> assertThat(status())
+                .contains(first + " is still configured as a group of its own", "group.founding=manual"));
 
         nodes.loseDisk(0);
         nodes.start(0, alone);
