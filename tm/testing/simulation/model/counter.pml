@@ -1,13 +1,14 @@
 /*
  * How a database that has lost commits is noticed. A writer commits branches, each with a marker, and a background step
- * raises its counter row and reports it. A successor verifies that row, has the ledger forget it, and deletes it. An
- * agent compares the ledger's counters with the rows.
+ * raises its counter row and reports it. After its death a successor, which is another application or the active agent,
+ * verifies that row, makes a step, has the ledger forget the row, and deletes it. An agent compares the ledger's counters
+ * with the rows.
  *
  * The database's history is a list of states. A failover or a restore goes back to any of them, once, at any moment.
  * Work on the new server does not wait for a check, so the step has to be safe by itself.
  *
- * Properties: a lost commit is noticed in the end if its writer lives, or if its step was reported. Nothing is noticed
- * unless the database has lost something.
+ * Properties: a lost commit is noticed in the end if its writer lives, or if a step after it was reported, whoever made
+ * that step. Nothing is noticed unless the database has lost something.
  */
 #define COMMITS 2
 #define STATES 10
@@ -112,7 +113,7 @@ end:
 }
 
 active proctype successor() {
-    byte seen;
+    byte seen, found;
 end:
     atomic { !alive && known != 0 -> seen = known };
     atomic {
@@ -120,10 +121,10 @@ end:
 #ifndef BUG_FORGETSUNVERIFIED
         :: row < seen -> notice(); goto done
 #endif
-        :: else -> successorRow = 1; log()
+        :: else -> successorRow = 1; found = commits; log()
         fi
     };
-    atomic { knownOfSuccessor = 1; known = 0 };
+    atomic { knownOfSuccessor = 1; known = 0; reported = reported | found };
     atomic { row = 0; log() };
 done:
     skip

@@ -26,13 +26,13 @@ final class CounterCheck<X extends Exception> {
     private final CoordinatorCalls coordinator;
     private final ResourceName resource;
     private final @Nullable CounterReader<X> reader;
-    private final @Nullable CommitCounter own;
+    private final @Nullable CounterRow own;
 
     private boolean foundLivingWriter;
 
     /**
      * @param source a position or a resource
-     * @param own null if this process counts no commits in the database
+     * @param own null if this process has no agent for the database
      */
     @SuppressWarnings("unchecked") // An owner declares the exception of the position or resource that it is.
     CounterCheck(
@@ -40,7 +40,7 @@ final class CounterCheck<X extends Exception> {
             CoordinatorCalls coordinator,
             ResourceName resource,
             Object source,
-            @Nullable CommitCounter own) {
+            @Nullable CounterRow own) {
         this.port = port;
         this.coordinator = coordinator;
         this.resource = resource;

@@ -42,6 +42,9 @@ public final class ParticipantAgent implements AutoCloseable {
     private final ForeignBranches foreignBranches;
     private final Map<ResourceName, ResourceAgent> agents = new ConcurrentHashMap<>();
 
+    /** What {@link #retire} runs for the resources that belong to a data source. */
+    private final Map<ResourceName, Runnable> closeActions = new ConcurrentHashMap<>();
+
     /**
      * Numbers this process's registrations and deregistrations as an agent, so that a late copy of one does not undo a
      * newer one.
@@ -115,6 +118,31 @@ public final class ParticipantAgent implements AutoCloseable {
         agent.start();
     }
 
+    /** Sets what {@link #retire} runs for a registered resource. It has to close the resource's data source. */
+    public void onRetire(ResourceName resource, Runnable closeAction) {
+        closeActions.put(resource, closeAction);
+    }
+
+    /**
+     * Ends this process's use of a resource, so that an operator can remove it from the group while the process keeps
+     * running. Closes the resource's data source, if it has one of Nemcon's. Let its transactions end first.
+     *
+     * @return false if no resource of this name is registered
+     */
+    public boolean retire(ResourceName resource) {
+        if (!agents.containsKey(resource)) {
+            return false;
+        }
+        Runnable closeAction = closeActions.get(resource);
+        if (closeAction != null) {
+            closeAction.run();
+        } else {
+            unregister(resource);
+            port.resourceClosed(resource);
+        }
+        return true;
+    }
+
     private AgentThreads getOrCreateThreads() {
         synchronized (agents) {
             if (executors == null) {
@@ -131,6 +159,7 @@ public final class ParticipantAgent implements AutoCloseable {
      * take over.
      */
     public void unregister(ResourceName resource) {
+        closeActions.remove(resource);
         ResourceAgent agent = agents.remove(resource);
         if (agent != null) {
             agent.close();
@@ -171,11 +200,7 @@ public final class ParticipantAgent implements AutoCloseable {
                             position,
                             new PrimaryCheck<>(port, coordinator, resource, server, () -> {}),
                             new CounterCheck<>(
-                                    port,
-                                    coordinator,
-                                    resource,
-                                    position,
-                                    agent == null ? null : agent.commitCounter()))
+                                    port, coordinator, resource, position, agent == null ? null : agent.counterRow()))
                     .refusalReason();
         } catch (GroupUnreachableException unreachable) {
             if (!position.showsLostCommits()) {
@@ -280,6 +305,7 @@ public final class ParticipantAgent implements AutoCloseable {
                 .forEach(CommitCounter::beginClose);
         agents.values().forEach(ResourceAgent::close);
         agents.clear();
+        closeActions.clear();
         synchronized (agents) {
             if (executors != null) {
                 executors.threads().close();

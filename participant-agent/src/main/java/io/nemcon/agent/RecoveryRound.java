@@ -61,6 +61,7 @@ final class RecoveryRound {
     private boolean fullScanRequested;
     private boolean markerChecksDeferred;
     private boolean awaitsLastResource;
+    private boolean finishedBranches;
 
     /**
      * Branches for which this round has sent a commit or rollback. Their marker checks are never deferred, because if
@@ -195,6 +196,7 @@ final class RecoveryRound {
                     && !obstacle().isEmpty();
             if (!suppressed && !incompleteScan) {
                 sendToCoordinator(report.command());
+                finishedBranches |= report.command() instanceof SessionCommand.Finished;
             }
         } else if (step instanceof RecoveryStep.Forget forget) {
             forget(forget.branch());
@@ -212,6 +214,11 @@ final class RecoveryRound {
      */
     boolean wasFullScanRequested() {
         return fullScanRequested;
+    }
+
+    /** Whether this round has reported branches as finished, in place of their application. */
+    boolean hasFinishedBranches() {
+        return finishedBranches;
     }
 
     /** Whether checks of commit markers were left to the next round, which can begin at once. */

@@ -2,6 +2,7 @@ package io.nemcon.agent;
 
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
+import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -111,6 +112,11 @@ final class ResourceAgent implements AutoCloseable {
     private final RestoreHolds holds;
     private final OtherLedgerCheck otherLedgerCheck;
     private final PrimaryWatch primaryWatch;
+
+    private final CounterRow counterRow;
+
+    /** Null if the resource has no commit counters. */
+    private final @Nullable CommitsOfOthers commitsOfOthers;
 
     /** Null unless an application in this process commits to the database. */
     private final @Nullable CommitCounter commitCounter;
@@ -230,10 +236,14 @@ final class ResourceAgent implements AutoCloseable {
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
         this.otherLedgerCheck = new OtherLedgerCheck(port, resource);
         this.primaryWatch = new PrimaryWatch(port, coordinator, resource);
-        CountedDatabase counted = resource instanceof CounterReader.Owner<?> owner
-                ? owner.counters().countedDatabase()
-                : null;
-        this.commitCounter = counted == null ? null : new CommitCounter(port, resource.name(), counted, threads);
+        CounterReader<?> counters = resource instanceof CounterReader.Owner<?> owner ? owner.counters() : null;
+        CountedDatabase counted = counters == null ? null : counters.countedDatabase();
+        CounterWriter writer = counters == null ? null : counters.writer();
+        this.counterRow = new CounterRow(port, resource.name());
+        this.commitsOfOthers =
+                writer == null ? null : new CommitsOfOthers(coordinator, resource.name(), counterRow, writer);
+        this.commitCounter =
+                counted == null ? null : new CommitCounter(port, resource.name(), counterRow, counted, threads);
         this.job = threads.addJob(this::run);
     }
 
@@ -254,6 +264,10 @@ final class ResourceAgent implements AutoCloseable {
         if (commitCounter != null) {
             commitCounter.start();
         }
+    }
+
+    CounterRow counterRow() {
+        return counterRow;
     }
 
     @Nullable
@@ -361,6 +375,7 @@ final class ResourceAgent implements AutoCloseable {
             long incident = new RestoreDetector(coordinator, port).findOpenRestoreIncident(resource.name());
             if (incident != 0) {
                 suspendingIncidentId = incident;
+                counterRow.lossIsKnown();
                 if (commitCounter != null) {
                     commitCounter.lossIsKnown();
                 }
@@ -578,6 +593,9 @@ final class ResourceAgent implements AutoCloseable {
         // Taking over early is safe only if the branches of the configured mode have commit markers too.
         int remaining = round.run(resource.hasWitness() ? disconnectedSessions.recentlyDisconnected() : Set.of());
         scanPace.recordFullRound(round.preparedCount());
+        if (commitsOfOthers != null) {
+            commitsOfOthers.onRound(round);
+        }
         if (round.hasDeferredMarkerChecks()) {
             job.wake();
         }
@@ -601,6 +619,9 @@ final class ResourceAgent implements AutoCloseable {
         }
         if (substitutingForActiveAgent && !active) {
             return remaining;
+        }
+        if (commitsOfOthers != null && remaining == 0 && !restored) {
+            restoreCheckPending |= !commitsOfOthers.countIfDue(this::isRestoredOrReplaced) && restoreCheckSupported;
         }
         countPreparedIfDue(round);
         // A restored database keeps its commit markers and decision rows, as evidence about held branches.
@@ -676,7 +697,7 @@ final class ResourceAgent implements AutoCloseable {
         PrimaryCheck<ResourceUnreachableException> primary = primaryWatch.newCheck();
         RestoreDetector detector = new RestoreDetector(coordinator, port);
         CounterCheck<ResourceUnreachableException> counters =
-                new CounterCheck<>(port, coordinator, resource.name(), resource, commitCounter);
+                new CounterCheck<>(port, coordinator, resource.name(), resource, counterRow);
         RestoreDetector.Finding found = detector.checkResource(resource.name(), position, primary, counters);
         if (reconnected && counters.foundLivingWriter()) {
             noPurgeBeforeNanos = host.nanoTime() + PURGE_DELAY_AFTER_CONNECT_NANOS;

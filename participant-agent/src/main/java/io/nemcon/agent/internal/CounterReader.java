@@ -22,6 +22,11 @@ public interface CounterReader<X extends Exception> {
         return null;
     }
 
+    /** Returns what writes over the same connection; null if this is not an agent's. */
+    default @Nullable CounterWriter writer() {
+        return null;
+    }
+
     /** Implemented by the positions and resources of databases that have commit counters. */
     interface Owner<X extends Exception> {
         CounterReader<X> counters();

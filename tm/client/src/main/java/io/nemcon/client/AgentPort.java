@@ -106,6 +106,12 @@ public interface AgentPort {
     /** Tells the client where a resource's database is, in words that are the same for every process that uses it. */
     default void databaseFound(ResourceName resource, String place) {}
 
+    /**
+     * Tells the group that this process no longer uses the resource, so that an operator can remove it. May wait a second
+     * for the coordinator.
+     */
+    default void resourceClosed(ResourceName resource) {}
+
     /** Sets the listener for notifications. Called once, when the agent is created. */
     void onAgentNews(AgentNews listener);
 

@@ -143,6 +143,11 @@ final class ClientAgentPort implements AgentPort {
     }
 
     @Override
+    public void resourceClosed(ResourceName resource) {
+        sessions.deciders().closed(resource);
+    }
+
+    @Override
     public void onAgentNews(AgentNews listener) {
         sessions.onAgentWanted(listener::wanted);
         sessions.onOwnersDisconnected(listener::ownersDisconnected);

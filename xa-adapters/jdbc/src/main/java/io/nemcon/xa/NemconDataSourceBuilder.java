@@ -402,6 +402,7 @@ public final class NemconDataSourceBuilder {
             owner.counters().count(new CounterSteps(settings, admission.commits(), built.poolOfCounter()));
         }
         registrar.register(recoverable);
+        registrar.onRetire(name, built::close);
         access.started();
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());

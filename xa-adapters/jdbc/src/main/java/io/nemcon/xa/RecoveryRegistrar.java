@@ -17,6 +17,9 @@ public interface RecoveryRegistrar {
      */
     void register(RecoverableResource resource);
 
+    /** See {@link ParticipantAgent#onRetire}. */
+    default void onRetire(ResourceName name, Runnable closeAction) {}
+
     /** Removes and closes the resource of this name. Does nothing if there is none. */
     void unregister(ResourceName name);
 
@@ -99,6 +102,11 @@ public interface RecoveryRegistrar {
             @Override
             public boolean hasEmbeddedLedger() {
                 return agent.hasEmbeddedLedger();
+            }
+
+            @Override
+            public void onRetire(ResourceName name, Runnable closeAction) {
+                agent.onRetire(name, closeAction);
             }
 
             @Override

@@ -58,7 +58,7 @@ final class CommitCounters {
         counters.replaceAll(counter -> counter.withSteps(0));
     }
 
-    PrimaryAnswer.Counters answer(Predicate<SessionId> isAlive) {
+    PrimaryAnswer.Counters answer(Predicate<SessionId> isAlive, long lastCrashIndex) {
         return new PrimaryAnswer.Counters(
                 true,
                 counters.stream()
@@ -66,7 +66,8 @@ final class CommitCounters {
                         .toList(),
                 counters.stream()
                         .filter(counter -> !isAlive.test(counter.session()))
-                        .toList());
+                        .toList(),
+                lastCrashIndex);
     }
 
     void hashInto(StateHash hash) {

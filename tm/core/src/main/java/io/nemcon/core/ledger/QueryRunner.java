@@ -51,8 +51,8 @@ final class QueryRunner {
             boolean supported =
                     ledger.version >= LedgerVersions.WITH_COUNTERS && (resource == null || !resource.binding.anyServer);
             return resource == null || !supported
-                    ? new Answer.PrimaryAnswer.Counters(supported, List.of(), List.of())
-                    : resource.counters.answer(ledger.sessions::isAlive);
+                    ? new Answer.PrimaryAnswer.Counters(supported, List.of(), List.of(), 0)
+                    : resource.counters.answer(ledger.sessions::isAlive, ledger.sessions.lastCrashIndex());
         } else if (query instanceof DeciderQuery.Aliases) {
             return new PrimaryRules(ledger).aliases();
         } else if (query instanceof Query.Sessions) {

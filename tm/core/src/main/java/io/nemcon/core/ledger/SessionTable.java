@@ -25,6 +25,9 @@ final class SessionTable {
     /** Index of the newest end: every agent asks for it in every round. */
     private long lastEndIndex;
 
+    /** Index of the newest end of a session that its client has not closed. */
+    private long lastCrashIndex;
+
     /** The newest entry through which expired outcomes wait for scans. */
     private long awaitedScanIndex;
 
@@ -59,7 +62,7 @@ final class SessionTable {
 
     void add(Session session) {
         byId.put(session.id.index(), session);
-        lastEndIndex = Math.max(lastEndIndex, session.endIndex);
+        noteEnd(session);
         if (session.alive()) {
             aliveByKey.put(new Key(session.keyHigh, session.keyLow), session);
             aliveWithoutJoinKeys += lacksJoinKeys(session) ? 1 : 0;
@@ -68,15 +71,27 @@ final class SessionTable {
 
     void end(Session session, EndReason reason, long nowMs, long index) {
         session.end(reason, nowMs, index);
-        lastEndIndex = index;
+        noteEnd(session);
         removeFromAlive(session);
     }
 
     /** Ends a session that was alive in the backup from which the group is restored. */
     void cutOff(Session session, long nowMs, long index) {
         session.cutOff(nowMs, index);
-        lastEndIndex = index;
+        noteEnd(session);
         removeFromAlive(session);
+    }
+
+    private void noteEnd(Session session) {
+        lastEndIndex = Math.max(lastEndIndex, session.endIndex);
+        if (session.endReason != EndReason.CLOSED) {
+            lastCrashIndex = Math.max(lastCrashIndex, session.endIndex);
+        }
+    }
+
+    /** Returns the index at which a session has last ended without being closed; 0 if no such session is remembered. */
+    long lastCrashIndex() {
+        return lastCrashIndex;
     }
 
     private void removeFromAlive(Session session) {
@@ -97,10 +112,9 @@ final class SessionTable {
     /** Forgets the ended sessions that match. */
     void forget(Predicate<Session> which) {
         byId.values().removeIf(session -> !session.alive() && which.test(session));
-        lastEndIndex = byId.values().stream()
-                .mapToLong(session -> session.endIndex)
-                .max()
-                .orElse(0);
+        lastEndIndex = 0;
+        lastCrashIndex = 0;
+        byId.values().forEach(this::noteEnd);
     }
 
     /** Returns the index at which the last of the matching sessions ended; 0 if there is none. */

@@ -546,8 +546,11 @@ public sealed interface Answer
          * Answers {@link DeciderQuery.Counters}.
          *
          * @param supported false if the ledger's version keeps no counters, or the resource may have several primaries
+         * @param lastCrashIndex the index at which a session has last ended without being closed, so that its last
+         *     commits may be uncounted; 0 if there is none
          */
-        record Counters(boolean supported, List<Counter> ofLivingSessions, List<Counter> ofEndedSessions)
+        record Counters(
+                boolean supported, List<Counter> ofLivingSessions, List<Counter> ofEndedSessions, long lastCrashIndex)
                 implements PrimaryAnswer {
             public Counters {
                 ofLivingSessions = List.copyOf(ofLivingSessions);

@@ -27,6 +27,7 @@ final class PrimaryCodec {
             out.writeByte(COUNTERS).writeBoolean(counters.supported());
             AnswerCodec.writeList(out, counters.ofLivingSessions(), (to, counter) -> counter.writeTo(to));
             AnswerCodec.writeList(out, counters.ofEndedSessions(), (to, counter) -> counter.writeTo(to));
+            out.writeVar(counters.lastCrashIndex());
         } else if (answer instanceof PrimaryAnswer.Aliases found) {
             AnswerCodec.writeList(out.writeByte(ALIASES), found.aliases(), (to, alias) -> to.writeString(
                             alias.recovered().value())
@@ -39,7 +40,8 @@ final class PrimaryCodec {
             return new PrimaryAnswer.Counters(
                     in.readBoolean(),
                     AnswerCodec.readList(in, Counter::readFrom),
-                    AnswerCodec.readList(in, Counter::readFrom));
+                    AnswerCodec.readList(in, Counter::readFrom),
+                    in.readVar());
         }
         if (tag == ALIASES) {
             return new PrimaryAnswer.Aliases(AnswerCodec.readList(

@@ -67,6 +67,18 @@ class CommitCountersTest {
     }
 
     @Test
+    void onlyASessionThatWasNotClosedMayHaveUncountedCommits() {
+        apply(new Command.EndSession(shop, EndReason.CLOSED, 1));
+        assertThat(counters().lastCrashIndex()).isZero();
+
+        apply(new Command.EndSession(billing, EndReason.EXPIRED, 1));
+        long expiry = ledger.index();
+        apply(new Command.EndSession(open("reports"), EndReason.CLOSED, 1));
+
+        assertThat(counters().lastCrashIndex()).isEqualTo(expiry);
+    }
+
+    @Test
     void aRowThatWasReplacedDoesNotComeBack() {
         begin(step(shop, 2, 2), 1L);
 
@@ -119,7 +131,7 @@ class CommitCountersTest {
                 "ann", "a cluster", new OperatorCommand.BindResource(ORDERS, OperatorCommand.BindResource.ANY)));
 
         assertThat(raise(step(shop, 1, 2))).isFalse();
-        assertThat(counters()).isEqualTo(new PrimaryAnswer.Counters(false, List.of(), List.of()));
+        assertThat(counters()).isEqualTo(new PrimaryAnswer.Counters(false, List.of(), List.of(), 0));
     }
 
     @Test
@@ -129,7 +141,7 @@ class CommitCountersTest {
             counters.counted(new Counted(ORDERS, step(new SessionId(i), i, 1), true, List.of()), session -> true);
         }
 
-        assertThat(counters.answer(session -> true).all())
+        assertThat(counters.answer(session -> true, 0).all())
                 .hasSize(Counted.COUNTERS_MAX)
                 .noneMatch(counter -> counter.writer() == 1);
     }

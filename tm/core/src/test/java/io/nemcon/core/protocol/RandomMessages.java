@@ -306,7 +306,9 @@ final class RandomMessages {
     Answer answer() {
         return switch (random.nextInt(25)) {
             case 24 -> new Answer.JoinKeys(random.nextBoolean());
-            case 23 -> new PrimaryAnswer.Counters(random.nextBoolean(), list(3, this::counter), list(3, this::counter));
+            case 23 ->
+                new PrimaryAnswer.Counters(
+                        random.nextBoolean(), list(3, this::counter), list(3, this::counter), number());
             case 21 ->
                 new PrimaryAnswer.Servers(
                         random.nextBoolean(),

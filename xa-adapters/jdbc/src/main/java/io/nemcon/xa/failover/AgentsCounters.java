@@ -1,20 +1,26 @@
 package io.nemcon.xa.failover;
 
+import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A recovery agent's access to the commit counters of its database, over the agent's own connection. Not thread-safe. */
-public final class AgentsCounters implements CounterReader<ResourceUnreachableException> {
+public final class AgentsCounters implements CounterReader<ResourceUnreachableException>, CounterWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentsCounters.class);
 
@@ -29,6 +35,8 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
     private @Nullable CounterTable table;
     private @Nullable CountedDatabase counted;
     private boolean warned;
+    private boolean writable = true;
+    private boolean warnedOfWrites;
 
     public AgentsCounters(AdapterSettings settings, AgentsDecisions.Runner runner) {
         this.settings = settings;
@@ -73,6 +81,75 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
                     settings.userInWords());
         }
         return rows;
+    }
+
+    @Override
+    public CounterWriter writer() {
+        return this;
+    }
+
+    @Override
+    public boolean isWritable() {
+        return writable;
+    }
+
+    /**
+     * Never creates the table. It would belong to the agent's user, or appear in a schema that was just cleaned for a
+     * migration tool.
+     */
+    @Override
+    public @Nullable Step step(SessionId session, long writer, long steps, boolean first, Predicate<CounterRows> guard)
+            throws SQLException {
+        Counter wanted = new Counter(session, 0, 0, 0, writer, steps);
+        return write(connection -> Optional.ofNullable(stepOver(connection, wanted, first, guard)))
+                .orElse(null);
+    }
+
+    private @Nullable Step stepOver(Connection connection, Counter wanted, boolean first, Predicate<CounterRows> guard)
+            throws SQLException {
+        CounterTable counters = table(connection);
+        writable = !counters.mayLag(connection) && counters.hasId(connection);
+        if (!writable) {
+            return null;
+        }
+        try {
+            return counters.step(connection, PrimaryServer.of(connection), wanted, first, guard::test);
+        } catch (SQLException e) {
+            if (CounterTable.isNoAnswer(connection, e) || counters.mayLag(connection)) {
+                throw e;
+            }
+            writable = false;
+            warnOfRefusedWrite(counters, e);
+            return null;
+        }
+    }
+
+    private void warnOfRefusedWrite(CounterTable counters, SQLException refusal) {
+        if (!warnedOfWrites) {
+            warnedOfWrites = true;
+            LOG.warn(
+                    "resource {}: a loss of the last commits of a killed application may go unnoticed, because its agent"
+                            + " can't count them ({}). An administrator has to run {}",
+                    settings.name(),
+                    JdbcPasswords.masked(String.valueOf(refusal.getMessage())).replace('\n', ' '),
+                    counters.grantSql(settings.userInWords()));
+        }
+    }
+
+    @Override
+    public void delete(List<Long> writers) throws SQLException {
+        write(connection -> {
+            table(connection).delete(connection, writers);
+            return writers;
+        });
+    }
+
+    private <T> T write(AgentsDecisions.Task<T> task) throws SQLException {
+        try {
+            return runner.run(task);
+        } catch (ResourceUnreachableException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
     }
 
     @Override

@@ -3,13 +3,11 @@ package io.nemcon.xa.failover;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterRows;
-import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,7 +79,7 @@ public final class CounterSteps implements CountedDatabase {
             throws SQLException {
         try (Connection connection = pool.borrow()) {
             try {
-                if (first && !isWritable(connection)) {
+                if (first && !mayWrite(connection)) {
                     verifyAndGiveUp(connection);
                     return null;
                 }
@@ -92,7 +90,7 @@ public final class CounterSteps implements CountedDatabase {
         }
     }
 
-    private boolean isWritable(Connection connection) throws SQLException {
+    private boolean mayWrite(Connection connection) throws SQLException {
         if (System.nanoTime() - refusedUntilNanos < 0) {
             return false;
         }
@@ -121,33 +119,17 @@ public final class CounterSteps implements CountedDatabase {
     private @Nullable Step stepOver(Connection connection, Counter wanted, boolean first, Predicate<CounterRows> guard)
             throws SQLException {
         RecentCommits.Snapshot uncounted = watch.commits.snapshot();
-        List<Counter> written = new ArrayList<>();
-        OwnTransaction.run(connection, () -> {
-            table.beginStep(connection);
-            CounterRows rows = table.select(connection, watch.server(), first ? null : wanted.writer());
+        Step step = table.step(connection, watch.server(), wanted, first, rows -> {
             if (!guard.test(rows)) {
                 pool.checkAgain();
-            } else if (rows.database() != 0 && hasMarkers(connection, uncounted)) {
-                if (first) {
-                    table.insert(connection, wanted.writer(), wanted.steps());
-                } else {
-                    table.raise(connection, wanted.writer(), wanted.steps());
-                }
-                table.endStep(connection);
-                written.add(new Counter(
-                        wanted.session(),
-                        rows.table(),
-                        rows.database(),
-                        rows.server(),
-                        wanted.writer(),
-                        wanted.steps()));
+                return false;
             }
+            return rows.database() != 0 && hasMarkers(connection, uncounted);
         });
-        if (written.isEmpty()) {
+        if (step == null) {
             checkAgainUnlessIntact(connection);
             return null;
         }
-        Step step = new Step(written.get(0), table.force(connection));
         failedFirstSteps = 0;
         watch.onStep(step.counter());
         watch.commits.markCounted(uncounted.through());
@@ -204,10 +186,7 @@ public final class CounterSteps implements CountedDatabase {
     @Override
     public void delete(List<Long> writers) throws SQLException {
         try (Connection connection = pool.borrow()) {
-            OwnTransaction.run(connection, () -> {
-                table.beginStep(connection);
-                table.delete(connection, writers);
-            });
+            table.delete(connection, writers);
         }
     }
 }

@@ -2,6 +2,9 @@ package io.nemcon.xa.failover;
 
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.client.internal.OwnTransaction;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -11,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +143,7 @@ public class CounterTable {
                 "CREATE TABLE " + name + " (writer NUMERIC(18) NOT NULL PRIMARY KEY, steps NUMERIC(18) NOT NULL)");
     }
 
-    private String grantSql(String user) {
+    final String grantSql(String user) {
         return "GRANT SELECT, INSERT, UPDATE, DELETE ON " + name + " TO " + user;
     }
 
@@ -201,7 +205,7 @@ public class CounterTable {
     }
 
     /** @param writer null for all rows */
-    final CounterRows select(Connection connection, String server, @Nullable Long writer) throws SQLException {
+    private CounterRows select(Connection connection, String server, @Nullable Long writer) throws SQLException {
         Map<Long, Long> steps = new HashMap<>();
         try (Statement statement = connection.createStatement()) {
             limitWait(statement);
@@ -262,12 +266,44 @@ public class CounterTable {
         return rows != null && rows.database() != 0;
     }
 
-    final void insert(Connection connection, long writer, long steps) throws SQLException {
+    /** Says whether a step may be made on a server with these rows. */
+    interface Guard {
+        boolean allows(CounterRows rows) throws SQLException;
+    }
+
+    /**
+     * Makes a step in one transaction. Returns null if the guard does not allow it.
+     *
+     * @param connection in auto-commit mode
+     * @param wanted the session, the writer and the value
+     */
+    final CounterWriter.@Nullable Step step(
+            Connection connection, String server, Counter wanted, boolean first, Guard guard) throws SQLException {
+        List<Counter> written = new ArrayList<>();
+        OwnTransaction.run(connection, () -> {
+            beginStep(connection);
+            CounterRows rows = select(connection, server, first ? null : wanted.writer());
+            if (!guard.allows(rows) || rows.database() == 0) {
+                return;
+            }
+            if (first) {
+                insert(connection, wanted.writer(), wanted.steps());
+            } else {
+                raise(connection, wanted.writer(), wanted.steps());
+            }
+            endStep(connection);
+            written.add(new Counter(
+                    wanted.session(), rows.table(), rows.database(), rows.server(), wanted.writer(), wanted.steps()));
+        });
+        return written.isEmpty() ? null : new CounterWriter.Step(written.get(0), force(connection));
+    }
+
+    private void insert(Connection connection, long writer, long steps) throws SQLException {
         execute(connection, "INSERT INTO " + name + " (writer, steps) VALUES (" + writer + ", " + steps + ")");
     }
 
     /** Never lowers the row, because an earlier step that got no answer may still arrive. */
-    final void raise(Connection connection, long writer, long steps) throws SQLException {
+    private void raise(Connection connection, long writer, long steps) throws SQLException {
         String sql = "UPDATE " + name + " SET steps = " + steps + " WHERE writer = " + writer + " AND steps < " + steps;
         if (execute(connection, sql) != 1) {
             throw new SQLException("the row of this process in " + name + " has changed during its step", "40001");
@@ -275,9 +311,12 @@ public class CounterTable {
     }
 
     final void delete(Connection connection, List<Long> writers) throws SQLException {
-        for (long writer : writers) {
-            execute(connection, "DELETE FROM " + name + " WHERE writer = " + writer);
-        }
+        OwnTransaction.run(connection, () -> {
+            beginStep(connection);
+            for (long writer : writers) {
+                execute(connection, "DELETE FROM " + name + " WHERE writer = " + writer);
+            }
+        });
     }
 
     private int execute(Connection connection, String sql) throws SQLException {

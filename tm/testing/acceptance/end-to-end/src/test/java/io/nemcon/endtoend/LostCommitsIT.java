@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.demo.TransferProcess;
+import io.nemcon.demo.app.TransferConfig;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.harness.database.BankBackup;
 import io.nemcon.harness.database.BankServer;
 import io.nemcon.harness.database.DatabaseKind;
+import io.nemcon.harness.group.AgentProcess;
+import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -102,6 +109,56 @@ class LostCommitsIT extends EndToEnd {
 
         Application application = new Application(Mode.TWO_PHASE);
         assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
+    }
+
+    @Test
+    void aBackupThatLacksWhatFollowedTheLastStepOfAKilledApplicationIsNoticed() throws Exception {
+        aBackupThatLacksWhatFollowedTheLastStepOfAKilledApplicationIsNoticed(DatabaseKind.POSTGRESQL, Mode.TWO_PHASE);
+    }
+
+    /** The backup has every step of the application, so only a step of the agent can show that it is older. */
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, UNDO", "MYSQL, TWO_PHASE", "MYSQL, UNDO", "MARIADB, TWO_PHASE"})
+    @Tag("release")
+    void aBackupThatLacksWhatFollowedTheLastStepOfAKilledApplicationIsNoticed(DatabaseKind kind, Mode mode)
+            throws Exception {
+        start(kind, mode);
+        Nemcon observer = connect(node, "observer");
+        TransferConfig config = new TransferConfig(
+                "killed",
+                GroupLogin.plain(node),
+                orders.login("killed"),
+                stock.login("killed"),
+                1,
+                2,
+                folder,
+                DecidedBy.GROUP);
+        TransferProcess killed = teardown.add(TransferProcess.start(config, folder));
+        killed.awaitReady(TIMEOUT);
+        killed.go();
+        eventually().until(() -> !countersOf(observer).isEmpty());
+        killed.process().kill();
+        SessionId ofApplication = countersOf(observer).get(0).session();
+        BankBackup backup = orders.backUp();
+
+        try (AgentProcess agent =
+                AgentProcess.start("agent", node, List.of(orders.login("agent"), stock.login("agent")), folder)) {
+            eventually().untilAsserted(() -> assertThat(countersOf(observer))
+                    .singleElement()
+                    .matches(counter -> !counter.session().equals(ofApplication)));
+        }
+        backup.restore();
+
+        Application application = new Application(mode);
+        assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
+        assertThat(application.incidents().get(0).evidence()).contains("commit counter");
+    }
+
+    private static List<Counter> countersOf(Nemcon client) throws Exception {
+        return ((Answer.PrimaryAnswer.Counters) client.agentPort()
+                        .query(new DeciderQuery.Counters(new ResourceName("orders")))
+                        .get())
+                .all();
     }
 
     /** The server stands for what {@code pg_upgrade} makes of a cluster of version 9 that the group knows. */

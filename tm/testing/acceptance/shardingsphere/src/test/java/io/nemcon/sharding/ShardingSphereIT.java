@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.client.Nemcon;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.fixtures.database.InnoDbServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,6 +143,25 @@ class ShardingSphereIT {
 
             shop.getBean(JdbcTemplate.class).update("insert into item (id) values (5), (6)");
             assertThat(items()).containsExactly(1, 2, 5, 6);
+        }
+    }
+
+    @Test
+    void aShardIsRetiredWhileTheOtherKeepsWorking() {
+        try (ConfigurableApplicationContext shop = start(ByUrl.class)) {
+            addAnd(shop, 1, () -> {});
+            ParticipantAgent agent = ParticipantAgent.of(shop.getBean(Nemcon.class));
+            ResourceName odd = agent.vitals().get(1).resource();
+            assertThat(odd.value()).endsWith("ds1");
+
+            assertThat(agent.retire(odd)).isTrue();
+
+            JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
+            shop.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(status -> jdbc.update("insert into item (id) values (4)"));
+            assertThatThrownBy(() -> addAnd(shop, 5, () -> {})).isInstanceOf(RuntimeException.class);
+            assertThat(agent.vitals()).hasSize(1);
+            assertThat(items()).containsExactly(1, 2, 4);
         }
     }
 

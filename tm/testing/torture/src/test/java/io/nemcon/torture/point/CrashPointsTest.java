@@ -88,7 +88,8 @@ class CrashPointsTest {
             Map.entry("io.nemcon.agent.PrimaryCheck", Set.of("refusal", "claim")),
             Map.entry("io.nemcon.agent.PrimaryWatch", Set.of("report")),
             // A step changes no transaction, and the matrix restores no database. The model counter.pml covers them.
-            Map.entry("io.nemcon.agent.CommitCounter", Set.of("beginRow", "report")),
+            Map.entry("io.nemcon.agent.CounterRow", Set.of("stepAndReportLocked", "report")),
+            Map.entry("io.nemcon.agent.CommitsOfOthers", Set.of("countIfDue")),
             Map.entry("io.nemcon.agent.CounterCheck", Set.of("queryCounters")),
             Map.entry("io.nemcon.agent.RecoverableResource", Set.of("commit", "rollback")),
             Map.entry(

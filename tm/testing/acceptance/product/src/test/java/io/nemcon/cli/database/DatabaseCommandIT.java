@@ -3,6 +3,8 @@ package io.nemcon.cli.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.cli.database.TestDatabase.Kind;
 import io.nemcon.client.DecidedBy;
@@ -50,6 +52,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.core.ConditionFactory;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -378,6 +381,38 @@ class DatabaseCommandIT {
                         assertThat(nemcon.expect(1, with(remove, "--dry-run"))).contains("is in use"));
             }
             assertThat(client.agentPort().session()).isEqualTo(session);
+        }
+    }
+
+    @Test
+    void aDataSourceAndAResourceWithoutOneAreRetiredByTheirNames() throws Exception {
+        TestDatabase orders = TestDatabase.create(Kind.POSTGRESQL, folder);
+        TestDatabase stock = TestDatabase.create(Kind.POSTGRESQL, folder);
+        JdbcDataSource archive = new JdbcDataSource();
+        archive.setURL("jdbc:h2:" + folder.resolve("archive"));
+        String node = FreePorts.address();
+        try (TmServer server = startNodeThatKnowsClosedResources(node);
+                Nemcon client = Nemcon.open(NemconConfig.group(node));
+                NemconDataSource retired = orders.dataSource(client, "orders").build();
+                NemconDataSource other = stock.dataSource(client, "stock").build()) {
+            ParticipantAgent agent = ParticipantAgent.of(client);
+            agent.register(XaRecoverableResource.of("archive", archive));
+            deposit(client, retired, other);
+
+            for (String name : List.of("orders", "archive")) {
+                String[] remove = {"resource", "remove", name, "--reason", "retired", "--nodes", node};
+                soon().untilAsserted(() ->
+                        assertThat(nemcon.expect(1, with(remove, "--dry-run"))).contains("is in use"));
+                assertThat(agent.retire(new ResourceName(name))).isTrue();
+                soon().untilAsserted(() -> nemcon.expect(0, remove));
+                assertThat(agent.retire(new ResourceName(name))).isFalse();
+            }
+
+            assertThat(retired.isClosed()).isTrue();
+            deposit(client, other, other);
+            assertThat(nemcon.expect(0, "resource", "list", "--check", "--nodes", node))
+                    .contains("stock")
+                    .doesNotContain("orders", "archive");
         }
     }
 
