@@ -69,10 +69,10 @@ final class ResourceAgent implements AutoCloseable {
     private static final long PURGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * How long a purge waits after the server may have changed, so that applications can look for the markers of their last
+     * How long a purge waits after the server may have been down, so that applications can look for the markers of their last
      * commits first. Those are old enough to be purged if the server was down for long.
      */
-    private static final long PURGE_DELAY_AFTER_CONNECT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long PURGE_DELAY_AFTER_OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Minimum time between two counts of the prepared transactions. */
     private static final long PREPARED_COUNT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(ScanPace.INTERVAL_MS);
@@ -184,8 +184,11 @@ final class ResourceAgent implements AutoCloseable {
     /** Whether the database still has to be checked for a restore to an earlier state. Agent thread only. */
     private boolean restoreCheckPending;
 
-    /** Whether the connection may lead to another server than at the last restore check. Agent thread only. */
-    private boolean reconnected;
+    /**
+     * Whether the database may have been down since the last restore check, because a round has failed or this agent was
+     * not the active one. Agent thread only.
+     */
+    private boolean mayHaveBeenDown = true;
 
     private long noPurgeBeforeNanos;
 
@@ -359,6 +362,7 @@ final class ResourceAgent implements AutoCloseable {
         roundBeganNanos = host.nanoTime();
         long waitMs = runRoundOrStandBy();
         resource.otherModes().endRound();
+        mayHaveBeenDown |= !active;
         roundBeganNanos = null;
         if (closeTimedOut) {
             resource.close();
@@ -427,6 +431,7 @@ final class ResourceAgent implements AutoCloseable {
         } catch (RuntimeException fault) {
             failureLogger.onFailure(fault); // One bad branch must not stop the agent.
         }
+        mayHaveBeenDown = true;
         health.recordRoundFailed();
         scanPace.recordActivity();
         return RETRY_DELAY_MS;
@@ -472,7 +477,7 @@ final class ResourceAgent implements AutoCloseable {
 
     /** This may open the connection, whose restore check must not be lost. */
     private void reportOnPrimary() throws GroupUnreachableException, InterruptedException {
-        reconnected |= resource.tellsServer() && resource.mayBeSetBack();
+        restoreCheckPending |= resource.tellsServer() && resource.mayBeSetBack();
         if (primaryWatch.report()) {
             restoreCheckPending |= restoreCheckSupported;
             if (!active && !substitutingForActiveAgent) {
@@ -684,8 +689,7 @@ final class ResourceAgent implements AutoCloseable {
      */
     private RestoreDetector.Finding runRestoreCheckIfNeeded()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        reconnected |= resource.mayBeSetBack();
-        restoreCheckPending |= reconnected;
+        restoreCheckPending |= resource.mayBeSetBack();
         restoreCheckSupported |= restoreCheckPending;
         if (!restoreCheckPending) {
             return RestoreDetector.Finding.OK;
@@ -699,10 +703,10 @@ final class ResourceAgent implements AutoCloseable {
         CounterCheck<ResourceUnreachableException> counters =
                 new CounterCheck<>(port, coordinator, resource.name(), resource, counterRow);
         RestoreDetector.Finding found = detector.checkResource(resource.name(), position, primary, counters);
-        if (reconnected && counters.foundLivingWriter()) {
-            noPurgeBeforeNanos = host.nanoTime() + PURGE_DELAY_AFTER_CONNECT_NANOS;
+        if (mayHaveBeenDown && counters.foundLivingWriter()) {
+            noPurgeBeforeNanos = host.nanoTime() + PURGE_DELAY_AFTER_OUTAGE_NANOS;
         }
-        reconnected = false;
+        mayHaveBeenDown = false;
         primaryWatch.onChecked(primary);
         identityMismatch = found.identityMismatch();
         restoreCheckPending = !identityMismatch.isEmpty();

@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
+import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.FaultProxy.Fault;
@@ -15,6 +18,8 @@ import io.nemcon.xa.testkit.TestMariaDb;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** MariaDB in transactions of a real client. */
 class MariaDbWithClientIT extends MariaDbTest {
+
+    private static final String MARKERS = "select count(*) from nemcon_witness where server_started > 0";
 
     @TempDir
     private Path folder;
@@ -84,26 +91,35 @@ class MariaDbWithClientIT extends MariaDbTest {
         }
     }
 
+    /** The second purge follows a check of the database, which must not postpone it as an outage does. */
     @Test
-    void theAgentRemovesTheWitnessesOfWhatIsOver() throws Exception {
+    void theAgentKeepsRemovingTheMarkersOfFinishedBranches() throws Exception {
         try (Nemcon nemcon = open(folder);
                 NemconDataSource orders =
                         NemconDataSource.builder(nemcon, "orders").url(url).build();
                 NemconDataSource stock =
                         NemconDataSource.builder(nemcon, "stock").url(url).build()) {
-            UserTransaction transaction = nemcon.userTransaction();
-            transaction.begin();
-            update(orders, "update account set balance = balance - 10 where id = 1");
-            update(stock, "update account set balance = balance + 10 where id = 2");
-            transaction.commit();
-            assertThat(ask("select count(*) from nemcon_witness where server_started > 0"))
-                    .isEqualTo("2");
+            for (int purge = 0; purge < 2; purge++) {
+                Map<NemconDataSource, List<Counter>> before =
+                        Map.of(orders, countersOf(nemcon, orders), stock, countersOf(nemcon, stock));
+                transfer(nemcon.userTransaction(), orders, stock, new AtomicLong());
+                assertThat(ask(MARKERS)).isEqualTo("2");
+                // The application looks for its markers until a step has counted them.
+                before.forEach((source, counters) -> await().atMost(Duration.ofSeconds(90))
+                        .until(() -> !countersOf(nemcon, source).equals(counters)));
 
-            TestMariaDb.execute(url, "update nemcon_witness set prepared_at = prepared_at - 11 * 60000000");
+                TestMariaDb.execute(url, "update nemcon_witness set prepared_at = prepared_at - 11 * 60000000");
 
-            await().atMost(Duration.ofSeconds(90))
-                    .untilAsserted(() -> assertThat(ask("select count(*) from nemcon_witness where server_started > 0"))
-                            .isEqualTo("0"));
+                await().atMost(Duration.ofSeconds(90))
+                        .untilAsserted(() -> assertThat(ask(MARKERS)).isEqualTo("0"));
+            }
         }
+    }
+
+    private static List<Counter> countersOf(Nemcon nemcon, NemconDataSource source) throws Exception {
+        Answer known = nemcon.agentPort()
+                .query(new DeciderQuery.Counters(source.name()))
+                .get();
+        return ((Answer.PrimaryAnswer.Counters) known).all();
     }
 }
