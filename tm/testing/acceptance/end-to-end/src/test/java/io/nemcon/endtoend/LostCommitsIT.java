@@ -202,7 +202,7 @@ class LostCommitsIT extends EndToEnd {
         orders = teardown.add(kind.startForFailovers("orders", folder, 20));
         orders.bank().create(2, 0);
         if (mode == Mode.UNDO) {
-            orders.useUndoLog("account");
+            orders.useUndoLog("account", "transfer");
         }
         stock = teardown.add(DatabaseKind.POSTGRESQL.start("stock", folder, 20));
         stock.bank().create(2, 0);
