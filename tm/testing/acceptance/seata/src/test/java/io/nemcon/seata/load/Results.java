@@ -71,8 +71,12 @@ final class Results {
         return row + format("%n");
     }
 
-    /** Returns the turns of all workloads in the form that {@code nemcon bench report} reads. */
-    static String json(Options options, List<Results> all) {
+    /**
+     * Returns the turns of all workloads in the form that {@code nemcon bench report} reads.
+     *
+     * @param warmUpSeconds the longest warm-up of a system
+     */
+    static String json(Options options, List<Results> all, long warmUpSeconds) {
         return OneLineJson.of(json -> {
             json.writeArrayFieldStart("rounds");
             for (Results results : all) {
@@ -85,8 +89,7 @@ final class Results {
             json.writeEndArray();
             json.writeObjectFieldStart("settings");
             json.writeStringField("rounds", Integer.toString(options.rounds()));
-            json.writeStringField(
-                    "warmupSeconds", Long.toString(options.warmUp().toSeconds()));
+            json.writeStringField("warmupSeconds", Long.toString(warmUpSeconds));
             json.writeStringField("seconds", Long.toString(options.measured().toSeconds()));
             json.writeEndObject();
         });

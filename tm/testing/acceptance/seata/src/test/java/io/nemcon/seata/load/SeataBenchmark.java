@@ -76,8 +76,9 @@ class SeataBenchmark {
         for (SystemName system : options.systems()) {
             deployments.add(start(system, folder, teardown));
         }
+        long warmUpSeconds = 0;
         for (Deployment deployment : deployments) {
-            warmUp(deployment);
+            warmUpSeconds = Math.max(warmUpSeconds, warmUp(deployment));
         }
         List<Results> results = new ArrayList<>();
         for (Workload workload : options.workloads()) {
@@ -86,7 +87,7 @@ class SeataBenchmark {
         results.forEach(one -> System.out.printf("%n%s%n", one.table()));
         String out = System.getProperty("out", "");
         if (!out.isEmpty()) {
-            Files.writeString(Path.of(out), Results.json(options, results) + "\n");
+            Files.writeString(Path.of(out), Results.json(options, results, warmUpSeconds) + "\n");
         }
         System.out.println(Conditions.describe(options, deployments.get(0).databases()));
     }
@@ -104,8 +105,8 @@ class SeataBenchmark {
         return deployment;
     }
 
-    /** Repeats all turns of a round until the compilers have little left to do. */
-    private void warmUp(Deployment deployment) throws Exception {
+    /** Repeats all turns of a round until the compilers have little left to do. Returns the seconds that this took. */
+    private long warmUp(Deployment deployment) throws Exception {
         Set<Long> own = jvms.get(deployment.system());
         long startNs = System.nanoTime();
         double percent;
@@ -128,6 +129,7 @@ class SeataBenchmark {
                     percent,
                     own.size());
         } while (percent > WARM_COMPILER_PERCENT);
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
     }
 
     /** Each round begins with another system, so that none is always the first or the last. */
