@@ -17,12 +17,13 @@ import org.slf4j.LoggerFactory;
  * that has lost the lock cannot commit. So the next holder reads everything that this one wrote. Other holders of the
  * same lock can go on using {@code InterProcessMutex}. Thread-safe.
  *
- * <p>Curator has to be connected to the ZooKeeper port of the group that the transaction uses.
+ * <p>The lock guards the transaction in which it is acquired, and each one that the thread begins before it releases the
+ * lock. Curator has to be connected to the ZooKeeper port of the group that the transaction uses.
  *
  * <pre>{@code
  * InterProcessMutex lock = new TransactionalMutex(curator, "/locks/account-42", nemcon);
  * tx.begin();
- * lock.acquire(); // before the transaction's first statement
+ * lock.acquire(); // before begin(), or before the transaction's first statement
  * try {
  *     withdraw(42);
  * } finally {
@@ -81,8 +82,10 @@ public final class TransactionalMutex extends InterProcessMutex {
             if (hold != null) { // its transaction has timed out since it was looked at
                 throw new IllegalStateException("the thread's transaction has ended, and its lock with it");
             }
-            holds.set(new Hold(getLockPath()));
+            hold = new Hold(getLockPath());
+            holds.set(hold);
         }
+        hold.guardLaterTransactions();
         if (transactions.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
             return;
         }
@@ -98,28 +101,44 @@ public final class TransactionalMutex extends InterProcessMutex {
     }
 
     /**
-     * Makes the lock guard the thread's transaction. Call it if the transaction began after the lock was acquired,
-     * before the transaction's first statement. If it fails, the transaction is marked for rollback.
+     * Makes the lock guard the thread's transaction. That is needed only for a transaction that the thread resumes or
+     * joins after it has acquired the lock, before that transaction's first statement. If it fails, the transaction is marked for rollback.
      *
      * @throws io.nemcon.client.lock.LockLostException if the lock was lost before
      * @throws IllegalMonitorStateException if the thread does not hold the lock
      * @throws IllegalStateException if the thread has no transaction, or Curator is connected to another server
      */
     public void guardTransaction() throws Exception {
-        if (transactions.getResource(this) != null) {
-            return;
+        if (transactions.getResource(this) instanceof Exception earlier) {
+            throw earlier;
         }
         boolean guarded = false;
         try {
-            Hold hold = ownHold();
-            NodePin.take(client, hold.node, nemcon.userTransaction());
-            hold.joinTransaction();
-            transactions.putResource(this, hold);
+            pin();
             guarded = true;
         } finally {
             if (!guarded && transactions.getTransactionStatus() == Status.STATUS_ACTIVE) {
                 transactions.setRollbackOnly();
             }
+        }
+    }
+
+    private void pin() throws Exception {
+        if (transactions.getResource(this) == null) {
+            Hold hold = ownHold();
+            NodePin.take(client, hold.node, nemcon.userTransaction());
+            hold.joinTransaction();
+            transactions.putResource(this, hold);
+        }
+    }
+
+    /** Keeps a failure for {@link #guardTransaction}, whose caller expects it there. */
+    private void pinAtBegin() throws Exception {
+        try {
+            pin();
+        } catch (Exception failed) { // declared by Curator
+            transactions.putResource(this, failed);
+            throw failed;
         }
     }
 
@@ -164,6 +183,9 @@ public final class TransactionalMutex extends InterProcessMutex {
 
         private int openTransactions;
 
+        /** Null while the thread has not acquired the lock. Used by that thread alone. */
+        private @Nullable Runnable stopGuarding;
+
         private Hold(String node) {
             this.node = node;
         }
@@ -177,8 +199,17 @@ public final class TransactionalMutex extends InterProcessMutex {
             return true;
         }
 
+        void guardLaterTransactions() {
+            if (stopGuarding == null) {
+                stopGuarding = nemcon.userTransaction().guardLaterTransactions(TransactionalMutex.this::pinAtBegin);
+            }
+        }
+
         synchronized void leave() {
-            acquires--;
+            if (--acquires == 0 && stopGuarding != null) {
+                stopGuarding.run();
+                stopGuarding = null;
+            }
         }
 
         synchronized boolean isAcquired() {

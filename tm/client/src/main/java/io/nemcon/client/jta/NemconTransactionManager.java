@@ -147,7 +147,9 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         try {
             TransactionSlot slot = sessions.begin(deadline.expiresAtNanos());
             workers.startPeriodicChecks();
-            threadTransactions.setCurrent(NemconTransaction.begin(slot, deadline, environment));
+            NemconTransaction begun = NemconTransaction.begin(slot, deadline, environment);
+            threadTransactions.setCurrent(begun);
+            threadTransactions.guards().applyTo(begun);
         } catch (SessionException refused) {
             SystemException exception = new SystemException(refused.getMessage());
             exception.initCause(refused);

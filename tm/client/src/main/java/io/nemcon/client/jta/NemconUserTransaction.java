@@ -103,6 +103,11 @@ public final class NemconUserTransaction implements LockingTransaction {
     }
 
     @Override
+    public Runnable guardLaterTransactions(Guard guard) {
+        return manager.threadTransactions().guards().add(guard);
+    }
+
+    @Override
     public void dependOn(Held held) {
         if (!(held instanceof HeldClaim claim)) {
             throw new IllegalArgumentException(held + " belongs to another client");

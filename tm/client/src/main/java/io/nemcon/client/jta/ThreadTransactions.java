@@ -25,6 +25,8 @@ final class ThreadTransactions {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable String> workRefusalReasons = new ThreadLocal<>();
 
+    private final ThreadGuards guards = new ThreadGuards();
+
     /** The distributed locks that threads hold; null until {@link #deferUnlocksUntilCompletion} is called. */
     private volatile @Nullable ThreadHolds locks;
 
@@ -32,6 +34,10 @@ final class ThreadTransactions {
     void deferUnlocksUntilCompletion(ThreadHolds holds) {
         locks = holds;
         holds.withTransactions(this::currentOpenTransaction);
+    }
+
+    ThreadGuards guards() {
+        return guards;
     }
 
     private @Nullable OpenTransaction currentOpenTransaction() {

@@ -49,4 +49,20 @@ public interface LockingTransaction extends UserTransaction {
      * @throws IllegalStateException if the thread has no transaction
      */
     void dependOn(Held held);
+
+    /**
+     * Runs the guard in every transaction that the calling thread begins from now on, before {@code begin()} returns. For
+     * lock libraries, which take the transaction's locks there. If the guard fails, the transaction can only roll back.
+     *
+     * @return what ends this, on the same thread
+     */
+    default Runnable guardLaterTransactions(Guard guard) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement guardLaterTransactions");
+    }
+
+    /** Makes the calling thread's transaction depend on a lock that the thread holds. */
+    @FunctionalInterface
+    interface Guard {
+        void apply() throws Exception;
+    }
 }

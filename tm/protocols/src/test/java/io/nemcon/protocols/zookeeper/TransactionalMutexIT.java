@@ -1,5 +1,8 @@
 package io.nemcon.protocols.zookeeper;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import io.nemcon.client.jta.RolledBackException;
+import io.nemcon.core.protocol.Reason;
 import static io.nemcon.protocols.InProcessGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -144,6 +147,40 @@ class TransactionalMutexIT {
 
         assertThatThrownBy(lock::guardTransaction).isInstanceOf(LockLostException.class);
         assertThatThrownBy(tx::commit).isInstanceOf(RollbackException.class);
+    }
+
+    @Test
+    void aLockThatWasAcquiredBeforeBeginGuardsEachTransactionUntilItIsReleased() throws Exception {
+        lock.acquire();
+        tx.begin();
+        tx.commit();
+
+        tx.begin();
+        endSession();
+        assertThat(isFreeForNext()).as("while the transaction is open").isFalse();
+        tx.commit();
+        awaitFreeForNext();
+
+        tx.begin();
+        assertThatThrownBy(tx::commit)
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.LOCK_LOST));
+
+        lock.release();
+        tx.begin();
+        assertThatCode(tx::commit).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aLockThatIsReleasedInsideALaterTransactionPassesOnWhenThatHasEnded() throws Exception {
+        lock.acquire();
+        tx.begin();
+        lock.release();
+
+        assertThat(isFreeForNext()).isFalse();
+        tx.commit();
+        awaitFreeForNext();
     }
 
     @Test
