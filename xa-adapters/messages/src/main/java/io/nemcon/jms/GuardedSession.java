@@ -1,5 +1,7 @@
 package io.nemcon.jms;
 
+import io.nemcon.client.jta.NemconTransaction;
+import io.nemcon.client.jta.TransactionControl;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -14,6 +16,7 @@ import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
 import jakarta.jms.XASession;
+import jakarta.transaction.Transaction;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
@@ -66,6 +69,9 @@ final class GuardedSession {
 
     private volatile boolean open;
 
+    /** Null unless the session works for a transaction of Nemcon's. */
+    private volatile @Nullable TransactionControl control;
+
     /**
      * Guards a session of the pool. Its consumers need no guard, because their handles are closed before the transaction ends.
      *
@@ -116,6 +122,7 @@ final class GuardedSession {
                 return Proxies.call(producer, method, arguments);
             }
             inTransaction(true, () -> Proxies.call(producer, method, arguments));
+            noteMessage("a JMS message that was sent");
             for (Object argument : Objects.requireNonNull(arguments)) {
                 if (argument instanceof Message message) {
                     requests.sent(message);
@@ -139,6 +146,9 @@ final class GuardedSession {
                     requests.refuseWait(destination, selector);
                 }
                 Object returned = Proxies.call(consumer, method, arguments);
+                if (returned instanceof Message) {
+                    noteMessage("the receipt of a JMS message");
+                }
                 if (warnings != null && returned instanceof Message message) {
                     boolean grouped = message.getStringProperty("JMSXGroupID") != null;
                     hasGroup.compareAndSet(false, grouped);
@@ -154,6 +164,13 @@ final class GuardedSession {
             }
             return joining != null && name.startsWith("receive") ? inTransaction(false, call) : call.run();
         });
+    }
+
+    private void noteMessage(String work) {
+        TransactionControl current = control;
+        if (current != null) {
+            current.beginWorkBeyondSavepoints(work).run();
+        }
     }
 
     private interface Work {
@@ -189,7 +206,8 @@ final class GuardedSession {
     }
 
     /** Called before work in a transaction begins. */
-    void open() {
+    void open(Transaction transaction) {
+        control = transaction instanceof NemconTransaction ? TransactionControl.of(transaction) : null;
         requests.clear();
         open = true;
     }
@@ -200,6 +218,7 @@ final class GuardedSession {
      */
     void shut() throws JMSException {
         open = false;
+        control = null;
         boolean quiet = false;
         try {
             quiet = working.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

@@ -77,7 +77,7 @@ final class ListenerSession {
         try {
             transaction.registerSynchronization(next);
             branch = next;
-            guard.open();
+            guard.open(transaction);
             if (!transaction.enlistResource(
                     NamedXa.apart(name.toString(), next.resource).asBroker())) {
                 throw new SystemException("the JMS session could not be enlisted");

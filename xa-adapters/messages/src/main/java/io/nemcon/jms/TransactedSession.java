@@ -42,7 +42,7 @@ final class TransactedSession implements Synchronization {
         this.reused = reused;
         this.handles = new SessionHandles(reused.producers(), () -> broken = true);
         this.resource = new WatchedXa(pooled.getXAResource(), this::shut);
-        reused.guard().open();
+        reused.guard().open(place.transaction());
     }
 
     XAResource resource() {

@@ -14,6 +14,7 @@ import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.client.jta.TransactionControl;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDException;
@@ -25,6 +26,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
@@ -130,6 +132,36 @@ abstract class BrokerConformance {
         assertThat(nextOfQueue()).isEqualTo("first");
         tx.commit();
         assertThat(nextOfQueue()).isEqualTo("second");
+    }
+
+    private TransactionControl control() throws SystemException {
+        return TransactionControl.of(nemcon.transactionManager().getTransaction());
+    }
+
+    @Test
+    void aRollbackToASavepointRollsEverythingBackOnlyIfAMessageHasFollowedIt() throws Exception {
+        tx.begin();
+        Messages.send(jobs, name, "before the savepoint");
+        control().rollbackTo(control().setSavepoint());
+        tx.commit();
+
+        tx.begin();
+        TransactionControl.Point beforeReceipt = control().setSavepoint();
+        assertThat(nextOfQueue()).isEqualTo("before the savepoint");
+        control().rollbackTo(beforeReceipt);
+        assertThatThrownBy(tx::commit).hasMessageContaining("the receipt of a JMS message");
+
+        tx.begin();
+        Messages.send(jobs, name, "in the same session");
+        TransactionControl.Point outer = control().setSavepoint();
+        TransactionControl.Point inner = control().setSavepoint();
+        Messages.send(jobs, name, "after the savepoint");
+        control().release(inner);
+        control().rollbackTo(outer);
+        assertThatThrownBy(tx::commit).hasMessageContaining("a JMS message that was sent");
+
+        assertThat(nextOfQueue()).isEqualTo("before the savepoint");
+        assertThat(Messages.receive(jobs, name)).isNull();
     }
 
     private void enlist(StandInDatabase database) throws Exception {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Participant(SessionId session, Set<Integer> written) {
 
     /** Proxies limit the size of headers. Participants that do not fit are left out. */
-    private static final int LIST_LENGTH_MAX = 2_000;
+    static final int LIST_LENGTH_MAX = 2_000;
 
     private static final Pattern FORMAT = Pattern.compile("[1-9a-f][0-9a-f]{0,14}(?:\\.[0-9a-f]{8}){0,200}");
 

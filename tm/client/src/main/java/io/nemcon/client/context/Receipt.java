@@ -10,11 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param call the number of that call
  * @param participants if it has joined: the service itself, and then all others that it knows of
+ * @param changedNothing whether this call is known to have written nothing, even if an earlier one has
  */
-public record Receipt(long call, Kind kind, List<Participant> participants) {
+public record Receipt(long call, Kind kind, List<Participant> participants, boolean changedNothing) {
 
     /** Name of the reply's header. */
     public static final String HEADER = "nemcon-receipt";
+
+    /** Follows the participants. Earlier releases skip it as a participant that they can't read. */
+    private static final String CHANGED_NOTHING = "_unchanged";
 
     /** What the service did with the call. */
     public enum Kind {
@@ -32,6 +36,11 @@ public record Receipt(long call, Kind kind, List<Participant> participants) {
         participants = List.copyOf(participants);
     }
 
+    /** Creates the receipt of a call that may have written. */
+    public Receipt(long call, Kind kind, List<Participant> participants) {
+        this(call, kind, participants, false);
+    }
+
     /** Creates the receipt of a call that was not served in its transaction. */
     public Receipt(long call, Kind kind) {
         this(call, kind, List.of());
@@ -44,8 +53,10 @@ public record Receipt(long call, Kind kind, List<Participant> participants) {
 
     /** Returns the header's value. */
     public String toHeader() {
-        return HexFormat.of().toHexDigits(call) + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
-                + Participant.format(participants);
+        String list = Participant.format(participants);
+        boolean fits = list.length() + CHANGED_NOTHING.length() <= Participant.LIST_LENGTH_MAX;
+        return HexFormat.of().toHexDigits(call) + "-" + kind.name().toLowerCase(Locale.ROOT) + "-" + list
+                + (changedNothing && fits ? CHANGED_NOTHING : "");
     }
 
     /** Returns null if the header is missing, can't be read, or was passed on from the reply to another call. */
@@ -53,7 +64,11 @@ public record Receipt(long call, Kind kind, List<Participant> participants) {
         for (Kind kind : Kind.values()) {
             String start = new Receipt(call.number(), kind).toHeader();
             if (header != null && header.startsWith(start)) {
-                return new Receipt(call.number(), kind, Participant.parse(header.substring(start.length())));
+                return new Receipt(
+                        call.number(),
+                        kind,
+                        Participant.parse(header.substring(start.length())),
+                        header.endsWith(CHANGED_NOTHING));
             }
         }
         return null;

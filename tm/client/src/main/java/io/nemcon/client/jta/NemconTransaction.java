@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -362,15 +361,15 @@ public class NemconTransaction implements Transaction {
         return branch;
     }
 
-    /** See {@link TransactionControl#watchWrites}. */
-    BooleanSupplier watchWrites() {
+    /** Returns the counts of possible writes, which begin with the first call of this method. */
+    WriteCounts writeCounts() {
         synchronized (lock) {
             WriteCounts counts = writeCounts;
             if (counts == null) {
                 counts = new WriteCounts(branches);
                 writeCounts = counts;
             }
-            return counts.watch();
+            return counts;
         }
     }
 

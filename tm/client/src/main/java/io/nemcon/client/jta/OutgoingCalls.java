@@ -242,6 +242,8 @@ final class OutgoingCalls {
         /** Whether one of Nemcon's clients sends the call. It then reports the result to its own guard. */
         private volatile boolean hasGuard;
 
+        private final Runnable onWork = transaction.control().beginWorkBeyondSavepoints("the work of another service");
+
         Call(NumberedCall numbered) {
             this.numbered = numbered;
         }
@@ -283,8 +285,8 @@ final class OutgoingCalls {
 
         @Override
         public void received(Receipt receipt) {
-            if (participants.showWorkOfCall(receipt.participants())) {
-                transaction.onPossibleWrite(true);
+            if (participants.showWorkOfCall(receipt)) {
+                onWork.run();
             }
             participants.add(receipt.participants());
             if (receipt.asksForAnotherInstance()) {
@@ -299,7 +301,7 @@ final class OutgoingCalls {
         @Override
         public void succeededWithoutReceipt(String service, boolean mustJoin) {
             if (mustJoin) {
-                transaction.onPossibleWrite(true);
+                onWork.run();
             }
             checkServiceJoined(
                     service, mustJoin && !environment.inMemoryLedger()); // Tests call stubs, which cannot join.

@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.context.Participant;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
@@ -52,11 +53,14 @@ final class Participants {
     }
 
     /**
-     * Whether the participants of a receipt show that the call may have written: the called service, which comes first,
-     * has written, or a write of another is new.
+     * Whether a receipt shows that its call may have written: a participant's write is new, or the called service, which
+     * comes first, has written and does not rule out that this call has.
      */
-    synchronized boolean showWorkOfCall(List<Participant> ofReceipt) {
-        return (!ofReceipt.isEmpty() && !ofReceipt.get(0).written().isEmpty())
+    synchronized boolean showWorkOfCall(Receipt receipt) {
+        List<Participant> ofReceipt = receipt.participants();
+        return (!receipt.changedNothing()
+                        && !ofReceipt.isEmpty()
+                        && !ofReceipt.get(0).written().isEmpty())
                 || ofReceipt.stream()
                         .filter(other -> !other.session().equals(ownSession))
                         .anyMatch(other -> !writeHashesBySession

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ final class ThreadScope implements JoinedScope {
     private final int previousTimeoutSeconds;
     private final Deque<Runnable> listenerCleanups = new ArrayDeque<>(1);
     private @Nullable NumberedCall call;
+    private BooleanSupplier changedNothing = () -> false;
     private Runnable finalCleanup = () -> {};
     private boolean closed;
 
@@ -75,6 +77,7 @@ final class ThreadScope implements JoinedScope {
     /** Sets the incoming call that this scope serves, with the participants that the caller knows of. */
     void setServedCall(NumberedCall served, List<Participant> participants) {
         call = served;
+        changedNothing = transaction.writeCounts().watchPlainReads();
         transaction.outgoingCalls().onIncomingCall(participants);
     }
 
@@ -85,7 +88,8 @@ final class ThreadScope implements JoinedScope {
                 : new Receipt(
                         call.number(),
                         Receipt.Kind.JOINED,
-                        transaction.outgoingCalls().participants().all(Set.of()));
+                        transaction.outgoingCalls().participants().all(Set.of()),
+                        changedNothing.getAsBoolean());
     }
 
     @Override

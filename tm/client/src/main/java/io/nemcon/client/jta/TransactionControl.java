@@ -11,6 +11,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a framework's transaction manager needs of a transaction, and Jakarta Transactions lacks: an isolation level, a
- * read-only mode and savepoints. They apply to the JDBC branches of this process, not to messages or other services.
- * Thread-safe.
+ * read-only mode and savepoints. They apply to the JDBC branches of this process. A savepoint can't undo messages or the
+ * work of other services, so after those a rollback to it marks the whole transaction for rollback. Thread-safe.
  */
 public final class TransactionControl {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionControl.class);
 
     /** The maximum number of savepoints that may be open in one transaction at the same time. */
     static final int SAVEPOINTS_MAX = 1_000;
@@ -32,6 +37,12 @@ public final class TransactionControl {
     /** A savepoint of the transaction, which consists of one JDBC savepoint in each branch. */
     public static final class Point {
         private final Map<JdbcBranch, Savepoint> savepointsByBranch = new LinkedHashMap<>();
+
+        /** How often the transaction was rolled back to here. Guarded by the lock, like the next field. */
+        private int rollbacks;
+
+        /** Names work since the savepoint that it can't undo; null if there is none. */
+        private @Nullable String lastingWork;
 
         private Point() {}
     }
@@ -191,7 +202,7 @@ public final class TransactionControl {
      * calls. The test may ask the databases. Only for a thread that has joined the transaction.
      */
     public BooleanSupplier watchWrites() {
-        return transaction.watchWrites();
+        return transaction.writeCounts().watch();
     }
 
     /** Whether another process began the transaction. */
@@ -246,7 +257,49 @@ public final class TransactionControl {
     }
 
     /**
-     * Undoes the work of every branch since the savepoint, which stays open. Later savepoints end.
+     * Called by an adapter before work that no savepoint can undo.
+     *
+     * @param work names it in a message, such as "a JMS message"
+     * @return what to run, on any thread, if the work has had an effect
+     */
+    public Runnable beginWorkBeyondSavepoints(String work) {
+        Map<Point, Integer> rollbacksBefore = new HashMap<>();
+        lock.lock();
+        try {
+            openSavepoints.forEach(point -> rollbacksBefore.put(point, point.rollbacks));
+        } finally {
+            lock.unlock();
+        }
+        return () -> {
+            transaction.onPossibleWrite(true);
+            rollbacksBefore.forEach((point, rollbacks) -> noteLastingWork(point, rollbacks, work));
+        };
+    }
+
+    /** The reply to an asynchronous call may arrive only after the rollback to the savepoint. */
+    private void noteLastingWork(Point point, int rollbacksBefore, String work) {
+        lock.lock();
+        try {
+            point.lastingWork = work;
+            if (point.rollbacks != rollbacksBefore) {
+                markRollbackOnlyIfWorkLasts(point);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void markRollbackOnlyIfWorkLasts(Point point) {
+        if (point.lastingWork != null) {
+            String reason = "a rollback to a savepoint, as of a NESTED transaction, can't undo " + point.lastingWork;
+            LOG.warn("{} can only roll back: {}", transaction, reason);
+            lifecycle.markRollbackOnly(new RollbackCause(Reason.APPLICATION, reason));
+        }
+    }
+
+    /**
+     * Undoes the work of every branch since the savepoint, which stays open. Later savepoints end. If messages were sent or
+     * received since, or another service has written, the whole transaction is marked for rollback.
      *
      * @throws SQLException if that fails in any branch. The whole transaction can then only roll back
      */
@@ -258,6 +311,8 @@ public final class TransactionControl {
                 rollbackTo(entry.getKey(), entry.getValue());
             }
             lifecycle.clearMarkAfterSavepointRollback();
+            point.rollbacks++;
+            markRollbackOnlyIfWorkLasts(point);
         } catch (SQLException | RuntimeException failed) {
             lifecycle.markRollbackOnly(
                     new RollbackCause(Reason.APPLICATION, "its rollback to a savepoint failed", failed));

@@ -24,6 +24,12 @@ final class WriteCounts {
         unclearQueries.incrementAndGet();
     }
 
+    /** Returns a test that is true while nothing was done from now on that could write. It asks no database. */
+    BooleanSupplier watchPlainReads() {
+        long before = writes.get() + unclearQueries.get();
+        return () -> writes.get() + unclearQueries.get() == before;
+    }
+
     /** Returns a test for writes from now on. It may ask the databases. */
     BooleanSupplier watch() {
         long writesBefore = writes.get();

@@ -30,6 +30,14 @@ class ReceiptTest {
         assertThat(Receipt.parse(receipt.toHeader(), CALL)).isEqualTo(receipt);
     }
 
+    @Test
+    void theSignOfACallWithoutWritesIsNoParticipant() {
+        Receipt receipt = new Receipt(
+                CALL.number(), Receipt.Kind.JOINED, List.of(new Participant(new SessionId(1), Set.of(7))), true);
+
+        assertThat(Receipt.parse(receipt.toHeader(), CALL)).isEqualTo(receipt);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "_", "x", "ffffffffffffffff", "1.", "1.123", "1.000000001", "-1"})
     void aParticipantThatCanNotBeReadIsSkipped(String participant) {

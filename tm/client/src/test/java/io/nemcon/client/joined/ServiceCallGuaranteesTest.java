@@ -1,6 +1,7 @@
 package io.nemcon.client.joined;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -17,6 +18,7 @@ import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.fake.FakeBranch;
+import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockAnswer;
@@ -36,6 +38,7 @@ import io.nemcon.node.log.local.LocalLog;
 import io.nemcon.node.log.local.LocalLogConfig;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -61,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -198,6 +202,48 @@ class ServiceCallGuaranteesTest {
                 return super.awaitPhaseTwo(request).whenComplete((progress, failure) -> phaseTwoAwaited.countDown());
             }
         });
+    }
+
+    private static TransactionControl controlOf(Nemcon client) throws SystemException {
+        return TransactionControl.of(client.transactionManager().getTransaction());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aRollbackToASavepointRollsEverythingBackOnlyIfAServiceHasWrittenSince(boolean before, boolean since)
+            throws Exception {
+        Work write = scope -> {
+            stock.enlister().enlist(SHELF, shelf);
+            controlOf(stock).holdChangesInMemory();
+        };
+        orders.userTransaction().begin();
+        callService(orders, stock, true, before ? write : scope -> {});
+        TransactionControl.Point point = controlOf(orders).setSavepoint();
+        callService(orders, stock, true, since ? write : scope -> {});
+
+        controlOf(orders).rollbackTo(point);
+
+        if (since) {
+            assertThatThrownBy(orders.userTransaction()::commit)
+                    .isInstanceOf(RollbackException.class)
+                    .hasMessageContaining("can't undo the work of another service");
+        } else {
+            assertThatCode(orders.userTransaction()::commit).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aServiceThatReportsItsWriteOnlyAfterTheRollbackToASavepointRollsEverythingBack() throws Exception {
+        orders.userTransaction().begin();
+        TransactionControl control = controlOf(orders);
+        TransactionControl.Point point = control.setSavepoint();
+
+        callService(orders, stock, true, scope -> {
+            control.rollbackTo(point);
+            stock.enlister().enlist(SHELF, shelf);
+        });
+
+        assertThatThrownBy(orders.userTransaction()::commit).hasMessageContaining("the work of another service");
     }
 
     @ParameterizedTest

@@ -1,10 +1,8 @@
 package io.nemcon.protocols.zookeeper;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import io.nemcon.client.jta.RolledBackException;
-import io.nemcon.core.protocol.Reason;
 import static io.nemcon.protocols.InProcessGroup.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.RETURNS_DEFAULTS;
@@ -12,8 +10,10 @@ import static org.mockito.Mockito.mock;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.client.lock.LockLostException;
 import io.nemcon.client.lock.LockingTransaction;
+import io.nemcon.core.protocol.Reason;
 import io.nemcon.curator.TransactionalMutex;
 import jakarta.transaction.RollbackException;
 import java.nio.file.Path;
@@ -163,9 +163,8 @@ class TransactionalMutexIT {
 
         tx.begin();
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(
-                        RolledBackException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(RolledBackException.class, refused -> assertThat(refused.reason())
+                        .isEqualTo(Reason.LOCK_LOST));
 
         lock.release();
         tx.begin();
