@@ -104,7 +104,10 @@ public final class PeerRules {
         for (Problem cause : problems) {
             if (cause.rule() == Rule.DISK_LOST || cause.rule() == Rule.NOT_FOUNDED || cause.rule() == Rule.TWO_GROUPS) {
                 String detail = "An election needs a majority of the voters that have the group's log.";
-                return problem(Rule.NO_LEADER, "", noLeader.summary(), detail, cause.advice());
+                boolean onlyEmptyNodes =
+                        cause.rule() == Rule.DISK_LOST && mostRecent(nodes).isEmpty();
+                String summary = onlyEmptyNodes ? "No leader answers" : noLeader.summary();
+                return problem(Rule.NO_LEADER, "", summary, detail, cause.advice());
             }
             if (cause.rule() == Rule.CERTIFICATE_INVALID) {
                 String detail = "There may be one that accepts no new connections because of its certificate.";
@@ -165,7 +168,10 @@ public final class PeerRules {
                 "Its vote does not count, because it may have forgotten log entries and earlier votes.",
                 hasLeader
                         ? "Run 'nemcon member replace " + address + "'"
-                        : "Start the nodes that still have their folders. If they are no majority, stop all nodes, and"
+                        : (mostRecent(nodes).isEmpty()
+                                        ? "An empty node does not know the others, so name them all in --nodes: they may have a leader. "
+                                        : "")
+                                + "Start the nodes that still have their folders. If they are no majority, stop all nodes, and"
                                 + " rebuild the group from "
                                 + mostRecent(nodes)
                                         .map(node -> "the data folder of " + node)
