@@ -166,6 +166,11 @@ public final class LedgerProtocol {
     /** Notification without content. */
     public static final int STEPPED_DOWN = 12;
 
+    /** Push: the addresses of the voters beside the leader. It follows a heartbeat when they have changed. */
+    public static final int VOTERS = 13;
+
+    private static final int VOTERS_MAX = 32;
+
     /** Sessions in one {@link #OWNERS_DISCONNECTED}. */
     static final int DISCONNECTED_MAX = 1_000;
 
@@ -387,5 +392,20 @@ public final class LedgerProtocol {
         }
         in.requireEnd("a list of resources");
         return resources;
+    }
+
+    public static byte[] encodeVoters(List<String> addresses) {
+        ByteWriter out = new ByteWriter().writeVar(Math.min(addresses.size(), VOTERS_MAX));
+        addresses.stream().limit(VOTERS_MAX).forEach(out::writeString);
+        return out.toByteArray();
+    }
+
+    public static List<String> decodeVoters(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        List<String> addresses = new ArrayList<>();
+        for (int left = in.readCount(VOTERS_MAX); left > 0; left--) {
+            addresses.add(in.readString());
+        }
+        return addresses;
     }
 }

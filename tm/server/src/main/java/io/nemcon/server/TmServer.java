@@ -20,6 +20,7 @@ import io.nemcon.server.forward.ForwardingService;
 import io.nemcon.server.ledger.ForeignRegistry;
 import io.nemcon.server.ledger.LedgerService;
 import io.nemcon.server.ledger.NodeMachine;
+import io.nemcon.server.ledger.VoterAnnouncements;
 import io.nemcon.server.members.GroupMembers;
 import io.nemcon.server.members.PeerService;
 import io.nemcon.server.members.SmallestHeap;
@@ -85,6 +86,7 @@ public final class TmServer implements AutoCloseable {
     private final ServiceMirror mirror;
     private final GroupMembers members;
     private final SmallestHeap heaps;
+    private final VoterAnnouncements voters;
     private volatile BooleanSupplier zooKeeperPortNearlyFull = () -> false;
     private final NodeMachine machine;
     private final LedgerService ledgerService;
@@ -173,6 +175,8 @@ public final class TmServer implements AutoCloseable {
                 links);
         this.machine = new NodeMachine(host, config.folder());
         this.ledgerService = new LedgerService(host, node, version, members::ask, machine::addTo, tree::copy);
+        this.voters = new VoterAnnouncements(Host.real(), config.address(), this::membersIfLeading);
+        ledgerService.onHeartbeat(voters::tell);
         ledgerService.addRegistry(Source.ZOOKEEPER, mirror.registry());
         WireService ledger = authorized(host, measured.of(ledgerService));
         this.forwarding = new ForwardingService(
@@ -314,6 +318,7 @@ public final class TmServer implements AutoCloseable {
             ledgerService.open();
             wire.start();
             heaps.start();
+            voters.start();
             log.awaitFoundingAlone();
             started = true;
         } catch (LogException | RuntimeException failed) {
@@ -392,6 +397,7 @@ public final class TmServer implements AutoCloseable {
         peers.close();
         members.close();
         heaps.close();
+        voters.close();
         machine.close();
         mirror.close();
         tree.close();

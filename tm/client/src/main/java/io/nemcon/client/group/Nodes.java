@@ -40,6 +40,9 @@ final class Nodes {
     /** Called when another node answers as leader, or the same one over a new connection. Must not block. */
     private final Runnable onLeaderFound;
 
+    /** The voters that the leader has named. They get connections only when it fails. */
+    private volatile List<String> voters = List.of();
+
     private volatile BiConsumer<NodeConnection, Boolean> onDown = (line, wasLeader) -> {};
 
     Nodes(Host host, Lines network, List<WireEndpoint> endpoints, PushListener pushes, Runnable onLeaderFound) {
@@ -115,6 +118,20 @@ final class Nodes {
         onDown = listener;
     }
 
+    void rememberVoters(List<String> addresses) {
+        voters = List.copyOf(addresses);
+    }
+
+    private void connectToVoters() {
+        for (String address : voters) {
+            try {
+                line(WireEndpoint.parse(address));
+            } catch (IllegalArgumentException noEndpoint) {
+                LOG.debug("the leader reported an invalid address for a voter: {}", noEndpoint.getMessage());
+            }
+        }
+    }
+
     /** The node has answered as only a leader does. */
     void leads(NodeConnection line) {
         if (leader != line) {
@@ -132,7 +149,11 @@ final class Nodes {
      */
     private void upOrDown(NodeConnection line, boolean up) {
         if (!up) {
-            onDown.accept(line, confirmed.compareAndSet(line, null));
+            boolean wasLeader = confirmed.compareAndSet(line, null);
+            if (wasLeader) {
+                connectToVoters();
+            }
+            onDown.accept(line, wasLeader);
         } else if (leader == line) {
             onLeaderFound.run();
         }
@@ -146,6 +167,7 @@ final class Nodes {
             leader = null;
         }
         if (hint.isEmpty()) {
+            connectToVoters();
             return false;
         }
         try {
@@ -203,6 +225,7 @@ final class Nodes {
     }
 
     void close() {
+        voters = List.of();
         lines.forEach(NodeConnection::close);
     }
 }

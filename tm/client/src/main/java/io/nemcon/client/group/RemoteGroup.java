@@ -409,6 +409,7 @@ public final class RemoteGroup implements GroupChannel {
                     LedgerProtocol.VotesWanted wanted = LedgerProtocol.decodeVotesWanted(payload);
                     wanted.gtrids().forEach(gtrid -> listener.instanceWanted(wanted.session(), gtrid));
                 }
+                case LedgerProtocol.VOTERS -> nodes.rememberVoters(LedgerProtocol.decodeVoters(payload));
                 case LedgerProtocol.FINISHED_WANTED -> listener.finishedWanted();
                 case LedgerProtocol.STEPPED_DOWN -> listener.leaderFound();
                 case LedgerProtocol.LOCK_NEWS -> listener.lockNews(LedgerProtocol.decodeLockNews(payload));

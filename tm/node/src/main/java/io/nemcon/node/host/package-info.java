@@ -9,6 +9,7 @@
  * nemcon-tick            wakes it every 50 ms, and less often while it is idle
  * nemcon-members         changes the group's members
  * nemcon-heaps           asks the voters for their heaps, for the memory budget
+ * nemcon-voters          looks up the voters whose addresses the leader tells its clients
  * nemcon-tree            owns the tree of ZooKeeper's clients, once that is used
  * nemcon-mirror          copies service instances from that tree into the registry, once there may be any
  * nemcon-zookeeper-*     serves their sockets

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -61,6 +62,7 @@ public final class LedgerService implements WireService {
     private final SessionClients clients;
     private final InstanceRequests instances;
     private final Function<NodeStatus, CompletableFuture<NodeStatus>> machine;
+    private volatile Consumer<WirePeer> heartbeatListener = client -> {};
     private volatile boolean open;
 
     /** Answers requests about the group's members. */
@@ -109,6 +111,11 @@ public final class LedgerService implements WireService {
     /** Sets what describes and withdraws the instances of another protocol. */
     public void addRegistry(Source source, ForeignRegistry registry) {
         instances.add(source, registry);
+    }
+
+    /** Sets what is called with the connection of each heartbeat of a living session. It must not block. */
+    public void onHeartbeat(Consumer<WirePeer> listener) {
+        heartbeatListener = listener;
     }
 
     /** Starts taking requests. Called when the node's log is open. */
@@ -192,6 +199,7 @@ public final class LedgerService implements WireService {
                 reply(call, channel.heartbeat(session), alive -> {
                     if (alive) {
                         clients.seen(session, call.peer());
+                        heartbeatListener.accept(call.peer());
                     }
                     return LedgerProtocol.encodeAlive(alive);
                 });

@@ -30,6 +30,7 @@ class RequestNamesTest {
             "INSTANCE_WANTED",
             "FINISHED_WANTED",
             "STEPPED_DOWN",
+            "VOTERS",
             "LOCK_NEWS",
             "WAITS_WANTED");
 

@@ -43,7 +43,7 @@ class RequestKindsTest {
             int method = constant.getInt(null);
             // A proposal is named after its command, and a notification is not a request.
             if (method != LedgerProtocol.PROPOSE
-                    && !Set.of("OWNERS_DISCONNECTED", "STEPPED_DOWN").contains(constant.getName())) {
+                    && !Set.of("OWNERS_DISCONNECTED", "STEPPED_DOWN", "VOTERS").contains(constant.getName())) {
                 assertThat(kinds.of(method, new byte[0])).as(constant.getName()).isNotEqualTo("unknown");
             }
         }

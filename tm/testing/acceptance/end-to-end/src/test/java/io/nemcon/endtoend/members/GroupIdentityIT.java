@@ -3,6 +3,7 @@ package io.nemcon.endtoend.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.XaRecoverableResource;
@@ -243,6 +244,32 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(nodes.node(0).state().term()).isZero();
     }
 
+    @Test
+    void aClientThatKnowsOnlyTheLeaderKeepsItsLockWhenTheLeaderStops() throws Exception {
+        createNodes(3);
+        nodes.startAll();
+        int leader = nodes.awaitLeader();
+        Nemcon shop = connect(nodes.address(leader), "shop");
+        DistributedLock lock = shop.locks().lock("report");
+        lock.lock();
+        awaitHeartbeats(lock, 3);
+
+        nodes.stop(leader);
+
+        awaitHeartbeats(lock, 2);
+        assertThat(connect(nodes.addresses(), "other").locks().lock("report").tryLock())
+                .isFalse();
+    }
+
+    /** A heartbeat extends the time for which the lock is valid. */
+    private static void awaitHeartbeats(DistributedLock lock, int count) {
+        Duration almostWholeLease = Duration.ofMillis(7_500);
+        for (int i = 0; i < count; i++) {
+            await().atMost(TIMEOUT).pollInSameThread().until(() -> !lock.isValid(almostWholeLease));
+            await().atMost(TIMEOUT).pollInSameThread().until(() -> lock.isValid(almostWholeLease));
+        }
+    }
+
     /**
      * Grows a group of node 0 to three voters, and leaves node 0 with automatic founding, as earlier releases did. Returns
      * its setting.
@@ -275,8 +302,12 @@ class GroupIdentityIT extends EndToEnd {
         nodes.start(0, alone);
 
         eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace " + first));
-        assertThat(new NemconShell("--nodes", first, "--timeout", "1s").expect(1, "group", "found"))
-                .contains("has known this node with another data folder");
+        NemconShell ofEmptyNode = new NemconShell("--nodes", first, "--timeout", "1s");
+        eventually()
+                .untilAsserted(() -> assertThat(ofEmptyNode.expect(3, "status").replaceAll("\\s+", " "))
+                        .contains("name them all in --nodes")
+                        .doesNotContain("The group has no leader"));
+        assertThat(ofEmptyNode.expect(1, "group", "found")).contains("has known this node with another data folder");
         nodes.stop(0);
         nodes.start(0, alone, AT_ONCE); // it remembers that the group exists
         assertThat(nodes.node(0).state().term()).isZero();
