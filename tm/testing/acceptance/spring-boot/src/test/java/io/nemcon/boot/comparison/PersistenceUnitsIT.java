@@ -8,9 +8,12 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.VitalSigns;
 import io.nemcon.boot.comparison.Comparison.Result;
 import io.nemcon.boot.comparison.Comparison.Run;
 import io.nemcon.client.Nemcon;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManager;
@@ -406,6 +409,34 @@ class PersistenceUnitsIT {
             both.expect(ArithmeticException.class, List.of("1:0"), PersistenceUnitsIT::commitOneAndFailInTheNext);
             both.expect("done", List.of("3:0"), run -> run.in(PROPAGATION_REQUIRED, status -> run.sell(3)));
         }
+    }
+
+    @Test
+    void theDatabaseOfATenantIsRetiredByItsNameWhileTheApplicationRuns() {
+        try (ConfigurableApplicationContext shop =
+                Applications.start(Tenants.class, true, "spring.datasource.url=${second.url}", "tenancy=databases")) {
+            Run run = new Run(shop);
+            ParticipantAgent agent = ParticipantAgent.of(shop.getBean(Nemcon.class));
+            List<ResourceName> others = resourcesOf(agent);
+            run.in(PROPAGATION_REQUIRED, status -> entities(run).persist(new Sale(1)));
+            List<ResourceName> ofTenant = resourcesOf(agent).stream()
+                    .filter(resource -> !others.contains(resource))
+                    .toList();
+            assertThat(ofTenant).hasSize(1);
+
+            assertThat(agent.retire(ofTenant.get(0))).isTrue();
+
+            assertThatThrownBy(() ->
+                            run.in(PROPAGATION_REQUIRED, status -> entities(run).persist(new Sale(2))))
+                    .hasStackTraceContaining("closed");
+            assertThat(resourcesOf(agent)).isEqualTo(others);
+            assertThat(run.outside().queryForList("select id from sale", Integer.class))
+                    .containsExactly(1);
+        }
+    }
+
+    private static List<ResourceName> resourcesOf(ParticipantAgent agent) {
+        return agent.vitals().stream().map(VitalSigns::resource).toList();
     }
 
     private static List<Integer> salesOfTenant(Run run, Runnable work) {
