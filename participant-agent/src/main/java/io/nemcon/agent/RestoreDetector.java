@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  * Checks that a resource is still the database that the coordinator has recorded, and was not restored to an earlier
  * state. Thread-safe.
  *
- * <p>Every database is checked by its commit counters ({@link CounterRow}). Some have transaction numbers as well. Then
- * a branch's commit marker is such a number, and the coordinator keeps the highest number of
- * all branches that it decided to commit: the high-water mark. A database whose next number is not above this mark is
- * in an earlier state, because a backup was restored or a lagging replica took over.
+ * <p>Every database is checked by its commit counters ({@link CounterRow}). Some have transaction numbers as well. Then a
+ * branch's commit marker is such a number, and the coordinator keeps the highest number of all branches that it decided
+ * to commit: the high-water mark. A database whose next number is not above this mark is in an earlier state,
+ * because a backup was restored or a lagging replica took over.
  *
  * <p>The check must precede new work, which also consumes numbers and would soon pass the mark. It queries the
  * coordinator first and the database second, because transactions that commit in between may raise the mark above a

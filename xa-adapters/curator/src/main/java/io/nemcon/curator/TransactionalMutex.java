@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <pre>{@code
  * InterProcessMutex lock = new TransactionalMutex(curator, "/locks/account-42", nemcon);
  * tx.begin();
- * lock.acquire(); // before begin(), or before the transaction's first statement
+ * lock.acquire(); // before the transaction's first statement
  * try {
  *     withdraw(42);
  * } finally {
@@ -102,7 +102,8 @@ public final class TransactionalMutex extends InterProcessMutex {
 
     /**
      * Makes the lock guard the thread's transaction. That is needed only for a transaction that the thread resumes or
-     * joins after it has acquired the lock, before that transaction's first statement. If it fails, the transaction is marked for rollback.
+     * joins after it has acquired the lock, before that transaction's first statement. If it fails, the transaction is
+     * marked for rollback.
      *
      * @throws io.nemcon.client.lock.LockLostException if the lock was lost before
      * @throws IllegalMonitorStateException if the thread does not hold the lock

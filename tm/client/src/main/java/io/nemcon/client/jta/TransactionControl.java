@@ -291,7 +291,7 @@ public final class TransactionControl {
 
     private void markRollbackOnlyIfWorkLasts(Point point) {
         if (point.lastingWork != null) {
-            String reason = "a rollback to a savepoint, as of a NESTED transaction, can't undo " + point.lastingWork;
+            String reason = "a savepoint, such as that of a NESTED transaction, can't undo " + point.lastingWork;
             LOG.warn("{} can only roll back: {}", transaction, reason);
             lifecycle.markRollbackOnly(new RollbackCause(Reason.APPLICATION, reason));
         }
