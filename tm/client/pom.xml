@@ -66,7 +66,13 @@
       io/nemcon/client/registry/Registration.java,
       io/nemcon/client/registry/Registry.java,
       io/nemcon/client/registry/ServiceDirectory.java,
-      io/nemcon/client/registry/ServiceListener.java
+      io/nemcon/client/registry/ServiceListener.java,
+      io/nemcon/client/risk/package-info.java,
+      io/nemcon/client/risk/Risk.java,
+      io/nemcon/client/risk/RiskKind.java,
+      io/nemcon/client/risk/RiskPolicy.java,
+      io/nemcon/client/risk/RiskRefusedException.java,
+      io/nemcon/client/risk/Risks.java
     </api>
     <!-- The types that adapters for other databases use. They go on linking too. -->
     <spi>

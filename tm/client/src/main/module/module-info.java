@@ -14,8 +14,7 @@ module io.nemcon.client {
     exports io.nemcon.client.context;
     exports io.nemcon.client.http;
     exports io.nemcon.client.internal to
-            io.nemcon.agent,
-            io.nemcon.services,
+            io.nemcon.agent, io.nemcon.jms, io.nemcon.services, io.nemcon.servlet,
             io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.client.jta;
@@ -25,4 +24,5 @@ module io.nemcon.client {
     exports io.nemcon.client.outbox.internal to
             io.nemcon.agent;
     exports io.nemcon.client.registry;
+    exports io.nemcon.client.risk;
 }

@@ -1,5 +1,6 @@
 package io.nemcon.client;
 
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -25,6 +26,11 @@ public interface AgentPort {
 
     /** The host that the client runs on: clock, threads and waiting. */
     Host host();
+
+    /** Returns the client's risks. */
+    default Risks risks() {
+        return Risks.NONE;
+    }
 
     /** Folder of the embedded ledger; empty with a group, or with a ledger in memory. */
     default String ledgerFolder() {

@@ -1,6 +1,7 @@
 package io.nemcon.client;
 
 import io.nemcon.client.outbox.internal.OutboxOwners;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -38,12 +39,19 @@ final class ClientAgentPort implements AgentPort {
     private final GroupChannel channel;
     private final Sessions sessions;
     private final OutboxOwners outboxOwners;
+    private final Risks risks;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable AutoCloseable agent;
     private boolean closed;
 
     ClientAgentPort(
-            Host host, NemconConfig config, GroupChannel channel, Sessions sessions, OutboxOwners outboxOwners) {
+            Host host,
+            NemconConfig config,
+            GroupChannel channel,
+            Sessions sessions,
+            OutboxOwners outboxOwners,
+            Risks risks) {
+        this.risks = risks;
         Path folder = config.folder();
         this.host = host;
         this.ledgerFolder = folder == null ? "" : folder.toAbsolutePath().toString();
@@ -57,6 +65,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public Host host() {
         return host;
+    }
+
+    @Override
+    public Risks risks() {
+        return risks;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.lock.Locks;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.client.registry.Registry;
+import io.nemcon.client.risk.Risks;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import javax.sql.DataSource;
@@ -64,6 +65,11 @@ public interface Nemcon extends AutoCloseable {
      * commits. The data source has to take part in transactions, as a {@code NemconDataSource} does.
      */
     Outbox outbox(DataSource dataSource);
+
+    /** Returns the risks that have been found in this application: set-ups and code in which data can go wrong. */
+    default Risks risks() {
+        return Risks.NONE;
+    }
 
     /** Enlists branches in the calling thread's transaction. For resource adapters, not for applications. */
     Enlister enlister();

@@ -6,6 +6,7 @@ import io.nemcon.client.group.EmbeddedGroup;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.JtaConfig;
 import io.nemcon.client.jta.NemconTransactionManager;
 import io.nemcon.client.jta.NemconUserTransaction;
@@ -20,6 +21,7 @@ import io.nemcon.client.outbox.Outbox;
 import io.nemcon.client.outbox.internal.Outboxes;
 import io.nemcon.client.registry.GroupRegistry;
 import io.nemcon.client.registry.Registry;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.node.GroupChannel;
@@ -61,9 +63,11 @@ final class NemconClient implements Nemcon {
     private final GroupLocks locks;
     private final GroupRegistry services;
     private final Outboxes outboxes;
+    private final RiskRegistry risks;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private NemconClient(Host host, NemconConfig config, GroupChannel channel, Sessions sessions) {
+    private NemconClient(Host host, NemconConfig config, GroupChannel channel, Sessions sessions, RiskRegistry risks) {
+        this.risks = risks;
         this.config = config;
         this.channel = channel;
         this.sessions = sessions;
@@ -84,13 +88,14 @@ final class NemconClient implements Nemcon {
                         config.folder() != null),
                 metrics,
                 config.closeTimeout(),
-                config.isInMemory());
+                config.isInMemory(),
+                risks);
         this.userTransaction = manager.userTransaction();
         userTransaction.deferUnlocksUntilCompletion(holds);
         this.registry = manager.synchronizationRegistry();
         this.enlister = manager.enlister();
         this.outboxes = new Outboxes(host, enlister);
-        this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners());
+        this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners(), risks);
         this.services = new GroupRegistry(host, config.name(), channel, sessions, config.requestTimeout());
         sessions.claims().measuredBy(metrics);
         metrics.opened(new State(sessions));
@@ -115,15 +120,26 @@ final class NemconClient implements Nemcon {
     }
 
     static NemconClient open(NemconConfig config) {
-        return open(Host.real(), config, connect(Host.real(), config));
+        RiskRegistry risks = risksOf(config);
+        return open(Host.real(), config, connect(Host.real(), config, risks), risks);
     }
 
     /** Like {@link #open(NemconConfig)}, on any host and over any channel. The channel is closed with the client. */
     static NemconClient open(Host host, NemconConfig config, GroupChannel channel) {
+        return open(host, config, channel, risksOf(config));
+    }
+
+    private static RiskRegistry risksOf(NemconConfig config) {
+        return new RiskRegistry(config.risks(), config.acceptedRisks(), config.isInMemory());
+    }
+
+    private static NemconClient open(Host host, NemconConfig config, GroupChannel channel, RiskRegistry risks) {
         try {
             Sessions sessions = Sessions.open(host, channel, sessionConfig(config));
-            NemconClient client = new NemconClient(host, config, channel, sessions);
-            LOG.info("the Nemcon client named '{}' uses {}", config.name(), client.describe());
+            NemconClient client = new NemconClient(host, config, channel, sessions, risks);
+            String description = "the Nemcon client named '" + config.name() + "' uses " + client.describe();
+            LOG.info("{}", description);
+            risks.log().describeClient(description);
             return client;
         } catch (GroupException failed) {
             channel.close();
@@ -131,7 +147,7 @@ final class NemconClient implements Nemcon {
         }
     }
 
-    private static GroupChannel connect(Host host, NemconConfig config) {
+    private static GroupChannel connect(Host host, NemconConfig config, RiskRegistry risks) {
         Path folder = config.folder();
         if (folder != null) {
             return EmbeddedGroup.open(host, config.name(), folder, config.requestTimeout());
@@ -150,7 +166,7 @@ final class NemconClient implements Nemcon {
                 null);
         WireLimits limits = WireLimits.defaults().withInFlightMax(IN_FLIGHT_MAX);
         return RemoteGroup.forSessions(
-                host, group, new VersionAnnouncer(new WireLines(config.name(), security, limits)));
+                host, group, new VersionAnnouncer(new WireLines(config.name(), security, limits), risks), risks);
     }
 
     private static @Nullable String secretOf(NemconConfig config) {
@@ -222,6 +238,11 @@ final class NemconClient implements Nemcon {
     }
 
     @Override
+    public Risks risks() {
+        return risks;
+    }
+
+    @Override
     public Enlister enlister() {
         return enlister;
     }
@@ -244,6 +265,7 @@ final class NemconClient implements Nemcon {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
+            risks.log().onClose();
             manager.propagation().drain();
             closeAgent();
             services.close();

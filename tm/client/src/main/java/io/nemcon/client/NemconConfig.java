@@ -1,12 +1,15 @@
 package io.nemcon.client;
 
+import io.nemcon.client.internal.AcceptedRisks;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.text.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param metrics receives measurements of transactions and locks; default {@link MetricSink#NONE}
  * @param decidedBy what decides transactions that span several databases; default {@link DecidedBy#AUTO}
  * @param secretFile file with the secret, which is read for each new connection; null for none
+ * @param risks what to do about a risk that has not been accepted; default {@link RiskPolicy#WARN}
+ * @param acceptedRisks the accepted risks, each an id or {@code id:subject}; default none
  */
 public record NemconConfig(
         SessionKind kind,
@@ -59,7 +64,9 @@ public record NemconConfig(
         int threadsMax,
         MetricSink metrics,
         DecidedBy decidedBy,
-        @Nullable Path secretFile) {
+        @Nullable Path secretFile,
+        RiskPolicy risks,
+        List<String> acceptedRisks) {
 
     /** Default of {@link #transactionTimeout}. */
     public static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(60);
@@ -115,6 +122,8 @@ public record NemconConfig(
     public NemconConfig {
         endpoints = List.copyOf(endpoints);
         readFrom = List.copyOf(readFrom);
+        acceptedRisks = List.copyOf(acceptedRisks);
+        AcceptedRisks.requireKnownIds(acceptedRisks);
         if (!endpoints.isEmpty() && folder != null) {
             throw new IllegalArgumentException(
                     "set either the endpoints of a group or the folder of an embedded ledger, but not both");
@@ -139,7 +148,52 @@ public record NemconConfig(
         within("threadsMax", threadsMax, Integer.MAX_VALUE);
     }
 
-    /** All settings but {@link #secretFile}. */
+    /** All settings but those of risks. */
+    public NemconConfig(
+            SessionKind kind,
+            String name,
+            List<String> endpoints,
+            List<String> readFrom,
+            @Nullable Path folder,
+            @Nullable String secret,
+            @Nullable Path trust,
+            @Nullable Path certificate,
+            @Nullable Path privateKey,
+            Duration transactionTimeout,
+            Duration requestTimeout,
+            Duration sessionTtl,
+            Duration closeTimeout,
+            int transactionsMax,
+            int branchesMax,
+            int threadsMax,
+            MetricSink metrics,
+            DecidedBy decidedBy,
+            @Nullable Path secretFile) {
+        this(
+                kind,
+                name,
+                endpoints,
+                readFrom,
+                folder,
+                secret,
+                trust,
+                certificate,
+                privateKey,
+                transactionTimeout,
+                requestTimeout,
+                sessionTtl,
+                closeTimeout,
+                transactionsMax,
+                branchesMax,
+                threadsMax,
+                metrics,
+                decidedBy,
+                secretFile,
+                RiskPolicy.WARN,
+                List.of());
+    }
+
+    /** All settings but {@link #secretFile} and those of risks. */
     public NemconConfig(
             SessionKind kind,
             String name,
@@ -348,6 +402,28 @@ public record NemconConfig(
         return with(draft -> draft.decidedBy = who);
     }
 
+    /**
+     * Sets what to do about a set-up or a statement with which data can go wrong. Default: {@link RiskPolicy#WARN}.
+     * New applications should use {@link RiskPolicy#REFUSE}.
+     */
+    public NemconConfig risks(RiskPolicy policy) {
+        return with(draft -> draft.risks = policy);
+    }
+
+    /**
+     * Sets the risks that are neither refused nor logged as warnings. Each is an id such as {@code unforced-commits},
+     * or an id with a subject such as {@code unforced-commits:orders}. Default: none.
+     */
+    public NemconConfig acceptedRisks(String first, String... others) {
+        return with(draft -> draft.acceptedRisks =
+                Stream.concat(Stream.of(first), Stream.of(others)).toList());
+    }
+
+    /** Like {@link #acceptedRisks(String, String...)}, for a list that may be empty. */
+    public NemconConfig acceptedRisks(List<String> entries) {
+        return with(draft -> draft.acceptedRisks = entries);
+    }
+
     /** Sets the receiver of measurements of transactions and locks, for metrics, spans and log lines. Default: none. */
     public NemconConfig metrics(MetricSink sink) {
         return with(draft -> draft.metrics = sink);
@@ -366,7 +442,8 @@ public record NemconConfig(
                 + ", transactionTimeout=" + text(transactionTimeout) + ", requestTimeout=" + text(requestTimeout)
                 + ", sessionTtl=" + text(sessionTtl) + ", closeTimeout=" + text(closeTimeout)
                 + ", transactionsMax=" + transactionsMax
-                + ", branchesMax=" + branchesMax + ", threadsMax=" + threadsMax + ", decidedBy=" + decidedBy + "]";
+                + ", branchesMax=" + branchesMax + ", threadsMax=" + threadsMax + ", decidedBy=" + decidedBy
+                + ", risks=" + risks + ", acceptedRisks=" + acceptedRisks + "]";
     }
 
     private NemconConfig with(Change change) {
@@ -400,6 +477,8 @@ public record NemconConfig(
         private MetricSink metrics;
         private DecidedBy decidedBy;
         private @Nullable Path secretFile;
+        private RiskPolicy risks;
+        private List<String> acceptedRisks;
 
         Draft(NemconConfig from) {
             kind = from.kind;
@@ -421,6 +500,8 @@ public record NemconConfig(
             metrics = from.metrics;
             decidedBy = from.decidedBy;
             secretFile = from.secretFile;
+            risks = from.risks;
+            acceptedRisks = from.acceptedRisks;
         }
 
         NemconConfig finish() {
@@ -443,7 +524,9 @@ public record NemconConfig(
                     threadsMax,
                     metrics,
                     decidedBy,
-                    secretFile);
+                    secretFile,
+                    risks,
+                    acceptedRisks);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.client;
 
 import io.nemcon.client.group.Lines;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.recent.SessionClient;
 import io.nemcon.wire.PushListener;
@@ -26,7 +27,7 @@ final class VersionAnnouncer implements Lines {
     private final Lines lines;
     private final byte[] announcement = SessionClient.encodeVersion(version());
 
-    VersionAnnouncer(Lines lines) {
+    VersionAnnouncer(Lines lines, RiskRegistry risks) {
         this.lines = lines;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.client.branch;
 
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
@@ -18,6 +19,11 @@ public interface Enlister {
      */
     @Nullable
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException;
+
+    /** Returns the client's risks. */
+    default Risks risks() {
+        return Risks.NONE;
+    }
 
     /** Whether the calling thread has a transaction, in any status. */
     boolean inTransaction();
@@ -59,6 +65,13 @@ public interface Enlister {
          * before each statement.
          */
         void requireActive() throws SQLException;
+
+        /**
+         * Called before each statement that changes rows. A query that only locks them does not count. Cheap.
+         *
+         * @throws SQLException if the write is a risk that is refused. The transaction can then only roll back
+         */
+        default void beforeChange() throws SQLException {}
 
         /** Returns the isolation level and access mode with which the branch has to begin. */
         default BranchSettings settings() {

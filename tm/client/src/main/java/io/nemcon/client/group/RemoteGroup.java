@@ -1,5 +1,6 @@
 package io.nemcon.client.group;
 
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.calls.CallAnswer;
 import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.calls.CallRequest;
@@ -91,6 +92,11 @@ public final class RemoteGroup implements GroupChannel {
 
     /** Creates one for a client with sessions, which checks on every connection that its group is still the same. */
     public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines) {
+        return forSessions(host, config, lines, Risks.NONE);
+    }
+
+    /** Like {@link #forSessions(Host, RemoteGroupConfig, Lines)}, and adds a change of the group to these risks. */
+    public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines, Risks risks) {
         return new RemoteGroup(host, config, lines, true);
     }
 

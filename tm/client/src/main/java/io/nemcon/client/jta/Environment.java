@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.session.Sessions;
@@ -18,7 +19,8 @@ record Environment(
 
         Warnings warnings,
         ServiceIdentity identity,
-        boolean inMemoryLedger) {
+        boolean inMemoryLedger,
+        RiskRegistry risks) {
 
     /** Whether last resource commit is enabled in the configuration and supported by the coordinator. */
     boolean isLastResourceCommitAvailable() {

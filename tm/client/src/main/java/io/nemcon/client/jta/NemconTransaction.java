@@ -342,6 +342,9 @@ public class NemconTransaction implements Transaction {
     /** Returns the branch of this resource, and opens it if there is none. */
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
+        if (!hasBranchOf(resource)) {
+            environment.risks().requireUsable(resource.value());
+        }
         Branch branch;
         try {
             branch =
@@ -359,6 +362,15 @@ public class NemconTransaction implements Transaction {
             current.onBranchEnlisted(branch);
         }
         return branch;
+    }
+
+    private boolean hasBranchOf(ResourceName resource) {
+        for (Enlistment enlisted : branches.all()) {
+            if (enlisted.resource().equals(resource)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the counts of possible writes, which begin with the first call of this method. */
@@ -552,6 +564,18 @@ public class NemconTransaction implements Transaction {
                 boolean victim = cause != null && cause.reason() == Reason.DEADLOCK;
                 throw new SQLTransactionRollbackException(
                         refusal.get(), victim ? RollbackCause.DEADLOCK_SQL_STATE : "40000");
+            }
+        }
+
+        @Override
+        public void beforeChange() throws SQLException {
+            try {
+                if (!servesCalls()) {
+                    environment.risks().writes().beforeWriteInOwnTransaction();
+                }
+            } catch (SQLException refused) {
+                setRollbackOnly("a write was refused", refused);
+                throw refused;
             }
         }
 

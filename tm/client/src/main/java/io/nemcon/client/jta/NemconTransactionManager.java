@@ -2,8 +2,10 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionException;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.session.TransactionSlot;
@@ -69,6 +71,20 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
             MetricSink metrics,
             Duration closeTimeout,
             boolean inMemory) {
+        this(host, sessions, threadLocks, config, metrics, closeTimeout, inMemory, Risks.NONE);
+    }
+
+    /** Creates a transaction manager that adds what it finds to a client's risks. */
+    public NemconTransactionManager(
+            Host host,
+            Sessions sessions,
+            ThreadHolds threadLocks,
+            JtaConfig config,
+            MetricSink metrics,
+            Duration closeTimeout,
+            boolean inMemory,
+            Risks clientRisks) {
+        RiskRegistry risks = RiskRegistry.of(clientRisks);
         this.host = host;
         this.sessions = sessions;
         this.config = config;
@@ -84,7 +100,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 metrics,
                 new Warnings(),
                 new ServiceIdentity(config.name(), sessions),
-                inMemory);
+                inMemory,
+                risks);
         this.joinedTransactions = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(environment, joinedTransactions, closeTimeout);
         this.lockWaitReporter = new WaitReporter(environment, this::forEachOpenTransaction);
@@ -141,6 +158,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         if (refusal != null) {
             throw new SystemException(refusal);
         }
+        environment.risks().log().onTransactionBegun();
         int seconds = threadTransactions.timeoutSeconds();
         TransactionDeadline deadline = TransactionDeadline.fromNow(
                 seconds == 0 ? config.timeout().toMillis() : TimeUnit.SECONDS.toMillis(seconds), host);
@@ -261,7 +279,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     }
 
     public Enlister enlister() {
-        return new ThreadEnlister(threadTransactions, config.lastResourceCommit(), sessions.deciders());
+        return new ThreadEnlister(
+                threadTransactions, config.lastResourceCommit(), sessions.deciders(), environment.risks());
     }
 
     public Propagation propagation() {

@@ -2,13 +2,15 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.session.Deciders;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Enlists adapters' work in the calling thread's transaction. Thread-safe. */
-record ThreadEnlister(ThreadTransactions threadTransactions, boolean databasesDecide, Deciders lastResources)
+record ThreadEnlister(
+        ThreadTransactions threadTransactions, boolean databasesDecide, Deciders lastResources, RiskRegistry risks)
         implements Enlister {
 
     @Override
@@ -29,5 +31,6 @@ record ThreadEnlister(ThreadTransactions threadTransactions, boolean databasesDe
     @Override
     public void closed(ResourceName resource) {
         lastResources.closed(resource);
+        risks.resourceClosed(resource.value());
     }
 }

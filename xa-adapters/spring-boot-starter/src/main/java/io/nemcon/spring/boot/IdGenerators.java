@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ record IdGenerators(Enlister transactions) implements Enlister {
                 .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                 .takeWhile(type -> type != DataSourceUtils.class)
                 .anyMatch(type -> type == MySQLMaxValueIncrementer.class));
+    }
+
+    @Override
+    public Risks risks() {
+        return transactions.risks();
     }
 
     @Override

@@ -1,0 +1,227 @@
+package io.nemcon.client.internal;
+
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.Risk.Status;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.risk.Risks;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the risks of one client, and applies its policy to them. A risk is identified by its kind and subject, and
+ * is logged once, so callers need no flags of their own. Thread-safe.
+ *
+ * <p>A subject is short, stable and free of secrets, commas and spaces, because users write it in their configuration.
+ * A detail says what was found, and names the setting or statement that cures it. The kind adds the rest.
+ */
+public final class RiskRegistry implements Risks {
+    /** Limit of listed subjects of one kind. Further ones are still refused, but neither listed nor logged. */
+    static final int SUBJECTS_MAX = 50;
+
+    private record Key(RiskKind kind, String subject) {}
+
+    private final RiskPolicy policy;
+    private final AcceptedRisks accepted;
+    private final boolean ledgerInMemory;
+    private final RiskLog log = new RiskLog(this);
+    private final WriteChecks writes = new WriteChecks(this);
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    /** The refused risks that stop new branches, by resource. */
+    private final Map<String, Map<RiskKind, Risk>> blocking = new ConcurrentHashMap<>();
+    /** Replaced under the lock, and never changed. */
+    private volatile Map<Key, Risk> risks = Map.of();
+
+    /** @param ledgerInMemory whether risks that {@linkplain RiskKind#needsCrash need a crash} are accepted */
+    public RiskRegistry(RiskPolicy policy, List<String> accepted, boolean ledgerInMemory) {
+        this.policy = policy;
+        this.accepted = new AcceptedRisks(accepted);
+        this.ledgerInMemory = ledgerInMemory;
+    }
+
+    /** Returns the registry behind a client's risks. For any other implementation it returns a new one that warns. */
+    public static RiskRegistry of(Risks risks) {
+        return risks instanceof RiskRegistry registry ? registry : new RiskRegistry(RiskPolicy.WARN, List.of(), false);
+    }
+
+    @Override
+    public List<Risk> list() {
+        return List.copyOf(risks.values());
+    }
+
+    @Override
+    public RiskPolicy policy() {
+        return policy;
+    }
+
+    /** Returns the log of these risks, which also writes the summary at start-up. */
+    public RiskLog log() {
+        return log;
+    }
+
+    /** Returns the checks that run before a thread's writes. */
+    public WriteChecks writes() {
+        return writes;
+    }
+
+    /** Whether this risk would be refused. */
+    public boolean refuses(RiskKind kind, String subject) {
+        return policy == RiskPolicy.REFUSE && statusOf(kind, subject) == Status.REFUSED;
+    }
+
+    /** Whether a check for this risk can still change anything. Cheap, so that it can guard an expensive check. */
+    public boolean isWorthChecking(RiskKind kind, String subject) {
+        Risk known = risks.get(new Key(kind, subject));
+        return known == null || known.status() == Status.REFUSED || known.status() == Status.NOT_CHECKED;
+    }
+
+    /**
+     * Records a risk before the start or the call that it concerns has an effect.
+     *
+     * @throws RiskRefusedException if it is refused
+     */
+    public void check(RiskKind kind, String subject, String detail) {
+        Risk risk = report(kind, subject, detail);
+        if (risk.status() == Status.REFUSED) {
+            throw new RiskRefusedException(risk);
+        }
+    }
+
+    /** Like {@link #check}, for JDBC. Inside a transaction, the caller marks that for rollback if this throws. */
+    public void checkStatement(RiskKind kind, String subject, String detail) throws SQLException {
+        Risk risk = report(kind, subject, detail);
+        if (risk.status() == Status.REFUSED) {
+            throw refusalOfStatement(risk);
+        }
+    }
+
+    /** Records a risk and returns it. It never throws: if the status is REFUSED, the caller stops what it can. */
+    public Risk report(RiskKind kind, String subject, String detail) {
+        Risk risk = new Risk(kind, subject, detail, statusOf(kind, subject));
+        record(risk);
+        return risk;
+    }
+
+    /**
+     * Records a risk of a resource that is in use, as a check in the background finds it. If it is refused, the
+     * resource gets no new branch until the risk is {@linkplain #withdraw withdrawn}. Recovery goes on.
+     */
+    public void reportResource(RiskKind kind, String resource, String detail) {
+        Risk risk = report(kind, resource, detail);
+        if (risk.status() == Status.REFUSED) {
+            blocking.computeIfAbsent(resource, name -> new ConcurrentHashMap<>())
+                    .put(kind, risk);
+        }
+    }
+
+    /** Throws if a refused risk of this resource stops its new branches. Cheap. */
+    public void requireUsable(String resource) throws SQLException {
+        Map<RiskKind, Risk> refused = blocking.get(resource);
+        Risk first =
+                refused == null ? null : refused.values().stream().findFirst().orElse(null);
+        if (first != null) {
+            throw refusalOfStatement(first);
+        }
+    }
+
+    /** Records that a check could not run. That stops nothing, and does not replace a risk that was found. */
+    public void notChecked(RiskKind kind, String subject, String reason) {
+        boolean isAccepted = statusOf(kind, subject) == Status.ACCEPTED;
+        record(new Risk(kind, subject, reason, isAccepted ? Status.ACCEPTED : Status.NOT_CHECKED));
+    }
+
+    /** Removes a risk, because a check has shown that it no longer exists. Cheap if it is not listed. */
+    public void withdraw(RiskKind kind, String subject) {
+        Map<RiskKind, Risk> refused = blocking.get(subject);
+        if (refused != null) {
+            refused.remove(kind);
+        }
+        Key key = new Key(kind, subject);
+        if (!risks.containsKey(key)) {
+            return;
+        }
+        Risk ended;
+        synchronized (this) {
+            Map<Key, Risk> changed = new LinkedHashMap<>(risks);
+            ended = changed.remove(key);
+            risks = changed;
+        }
+        if (ended != null) {
+            log.withdrawn(ended);
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    /** Removes the risks of a resource that this process no longer uses. */
+    public void resourceClosed(String resource) {
+        log.resourceClosed(resource);
+        for (Risk risk : list()) {
+            if (risk.subject().equals(resource) || risk.subject().startsWith(resource + ":")) {
+                withdraw(risk.kind(), risk.subject());
+            }
+        }
+    }
+
+    /** Runs the listener after each change of the list, on the thread that made it. The listener must not block. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Returns the refusal among the causes of this failure; null if there is none. */
+    public static @Nullable RiskRefusedException refusalIn(@Nullable Throwable failure) {
+        int depthMax = 32; // A chain of causes can be circular.
+        for (int depth = 0; failure != null && depth < depthMax; depth++, failure = failure.getCause()) {
+            if (failure instanceof RiskRefusedException refused) {
+                return refused;
+            }
+        }
+        return null;
+    }
+
+    private static SQLException refusalOfStatement(Risk risk) {
+        return new SQLNonTransientException(risk.message(), "25000", new RiskRefusedException(risk));
+    }
+
+    private Status statusOf(RiskKind kind, String subject) {
+        if (accepted.contains(kind, subject)) {
+            return Status.ACCEPTED;
+        }
+        if (policy == RiskPolicy.WARN) {
+            return Status.OPEN;
+        }
+        return ledgerInMemory && kind.needsCrash() ? Status.ACCEPTED : Status.REFUSED;
+    }
+
+    private void record(Risk risk) {
+        Key key = new Key(risk.kind(), risk.subject());
+        if (!isNews(risk, risks.get(key))) {
+            return;
+        }
+        synchronized (this) {
+            Risk known = risks.get(key);
+            if (!isNews(risk, known) || (known == null && subjectsOf(risk.kind()) >= SUBJECTS_MAX)) {
+                return;
+            }
+            Map<Key, Risk> changed = new LinkedHashMap<>(risks);
+            changed.put(key, risk);
+            risks = changed;
+        }
+        log.found(risk);
+        listeners.forEach(Runnable::run);
+    }
+
+    private static boolean isNews(Risk risk, @Nullable Risk known) {
+        return known == null || (known.status() == Status.NOT_CHECKED && risk.status() != Status.NOT_CHECKED);
+    }
+
+    private long subjectsOf(RiskKind kind) {
+        return risks.keySet().stream().filter(key -> key.kind() == kind).count();
+    }
+}

@@ -1,0 +1,66 @@
+package io.nemcon.client.internal;
+
+import io.nemcon.client.risk.RiskKind;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** The checks for risks that exist only if a thread writes. They run before each write. Thread-safe. */
+public final class WriteChecks {
+    /** Looks at the calling thread before a write that is not part of a transaction of Nemcon. */
+    public interface OutsideTransaction {
+        /** @throws SQLException if it has found a risk that is refused */
+        void beforeWrite(String resource) throws SQLException;
+    }
+
+    /** Ends what {@link #suspect} began. The same thread closes it. */
+    public interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private record Suspicion(RiskKind kind, String subject, String detail) {}
+
+    private final RiskRegistry risks;
+    private final ThreadLocal<@Nullable Suspicion> suspicion = new ThreadLocal<>();
+    private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
+
+    WriteChecks(RiskRegistry risks) {
+        this.risks = risks;
+    }
+
+    /** Until the result is closed, each write of the calling thread is this risk, unless it has joined a caller. */
+    public Scope suspect(RiskKind kind, String subject, String detail) {
+        Suspicion before = suspicion.get();
+        suspicion.set(new Suspicion(kind, subject, detail));
+        return () -> {
+            if (before == null) {
+                suspicion.remove();
+            } else {
+                suspicion.set(before);
+            }
+        };
+    }
+
+    /** Adds a check of writes outside transactions. */
+    public void add(OutsideTransaction check) {
+        checks.add(check);
+    }
+
+    /** Called before a write in a transaction that this process has begun. Cheap. */
+    public void beforeWriteInOwnTransaction() throws SQLException {
+        Suspicion current = suspicion.get();
+        if (current != null) {
+            risks.checkStatement(current.kind(), current.subject(), current.detail());
+        }
+    }
+
+    /** Called before a write or a message that no transaction of Nemcon covers. */
+    public void beforeWriteOutsideTransaction(String resource) throws SQLException {
+        beforeWriteInOwnTransaction();
+        for (OutsideTransaction check : checks) {
+            check.beforeWrite(resource);
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package io.nemcon.client.risk;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The ways in which data can go wrong that Nemcon can see. Later releases may add kinds; an id never changes. */
+public enum RiskKind {
+    // Spring's transactions
+
+    /** {@code own-transaction-managers} */
+    OWN_TRANSACTION_MANAGERS(
+            "The application has transaction managers of its own, which commit their databases one after the "
+                    + "other, so that a failure in between leaves half of the work.",
+            "Delete those beans, so that `@Transactional` uses Nemcon's manager."),
+    /** {@code dynamic-datasource-transaction} */
+    DYNAMIC_DATASOURCE_TRANSACTION(
+            "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",
+            "Replace it with `@Transactional`."),
+    /** {@code ignored-routing-switch} */
+    IGNORED_ROUTING_SWITCH(
+            "A routing data source is switched while JPA keeps its first connection, so that statements go to the"
+                    + " wrong database.",
+            "Give each database an entity manager factory of its own, or switch before the transaction begins."),
+    /** {@code writable-replica} */
+    WRITABLE_REPLICA(
+            "A routing data source sends writes to a replica that accepts them, where the primary never sees "
+                    + "them.",
+            "Make the replica read-only, or route the write to the primary."),
+    /** {@code ambiguous-primary-database} */
+    AMBIGUOUS_PRIMARY_DATABASE(
+            "The primary database was guessed, so that code which names no data source may use the wrong one.",
+            "Name it in `nemcon.primary`."),
+    /** {@code local-mode-fallback} */
+    LOCAL_MODE_FALLBACK(
+            "A database takes part in local mode although nobody chose that, so that its work is atomic only with"
+                    + " restrictions.",
+            "Remove the cause that the message names, or set the database's `mode` to `local`."),
+    /** {@code unknown-property} */
+    UNKNOWN_PROPERTY(
+            "A property under `nemcon.` is not known and has no effect, so that a safeguard that it should turn "
+                    + "on is off.",
+            "Correct its spelling, or delete it."),
+    /** {@code custom-jpa-dialect} */
+    CUSTOM_JPA_DIALECT(
+            "A custom JPA dialect begins transactions in its own way, which Nemcon's manager does not run.",
+            "Use the JPA provider's standard dialect."),
+    /** {@code self-invocation} */
+    SELF_INVOCATION(
+            "A `@Transactional` method was called without Spring's proxy, so that it has no transaction and each "
+                    + "of its statements commits at once.",
+            "Call the method through an injected bean, and make it neither private nor final."),
+    /** {@code commit-after-exception} */
+    COMMIT_AFTER_EXCEPTION(
+            "A `@Transactional` method has written and then ends with a checked exception, for which Spring "
+                    + "commits the half that was done.",
+            "Name the exception in `rollbackFor`, or in `noRollbackFor` if the commit is intended."),
+    // Work outside the transaction
+
+    /** {@code work-on-other-thread} */
+    WORK_ON_OTHER_THREAD(
+            "A transaction has handed work to another thread, whose writes commit by themselves and survive a "
+                    + "rollback.",
+            "Do the work on the transaction's thread, or start it after the commit."),
+    /** {@code connection-outside-transaction} */
+    CONNECTION_OUTSIDE_TRANSACTION(
+            "A thread that has a transaction writes through a connection or session that is not part of it, so "
+                    + "that the write survives a rollback.",
+            "Take connections and sessions after the transaction has begun, and from data sources that Nemcon "
+                    + "manages."),
+    /** {@code foreign-transaction} */
+    FOREIGN_TRANSACTION(
+            "The thread's transaction belongs to another transaction manager, such as an application server's, so"
+                    + " that each statement on Nemcon's data source commits at once.",
+            "Begin the transaction with Nemcon's manager."),
+    /** {@code library-commit} */
+    LIBRARY_COMMIT(
+            "Code has called `commit()` on a connection of a transaction and was refused, so that it may take "
+                    + "work for undone that commits later.",
+            "Let that code join the transaction, or give it a transaction of its own with `REQUIRES_NEW`."),
+    /** {@code unguarded-write} */
+    UNGUARDED_WRITE(
+            "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
+                    + "even if the lock has been lost.",
+            "Write in a transaction, or let the database check the lock's fencing token."),
+    // Statements
+
+    /** {@code non-transactional-table} */
+    NON_TRANSACTIONAL_TABLE(
+            "A transaction writes to a table whose storage engine has no transactions, such as MyISAM, so that "
+                    + "the write survives a rollback.",
+            "Convert the table with `ALTER TABLE ... ENGINE=InnoDB`."),
+    /** {@code implicit-commit} */
+    IMPLICIT_COMMIT(
+            "A statement or stored procedure can commit the database's local transaction early, so that a later "
+                    + "rollback leaves the work before it.",
+            "Run such statements outside transactions, or use the mode `xa`, in which the database refuses them."),
+    /** {@code unchecked-error} */
+    UNCHECKED_ERROR(
+            "A transaction commits after a statement has failed, and Nemcon cannot check that the database has "
+                    + "kept the earlier work.",
+            "Roll back after an error, or use a database and driver for which Nemcon has an adapter."),
+    /** {@code uncaptured-routine} */
+    UNCAPTURED_ROUTINE(
+            "In undo mode a routine, trigger or view can write to tables that have no undo log, so that those "
+                    + "writes survive a rollback.",
+            "Install the undo log for those tables, or use the mode `xa`."),
+    // The ledger and recovery
+
+    /** {@code shared-embedded-ledger} */
+    SHARED_EMBEDDED_LEDGER(
+            "Several embedded ledgers use one database, so that their locks do not exclude each other and none "
+                    + "can finish another's transactions after a crash.",
+            "Connect all instances to one group with `nemcon.endpoints`."),
+    /** {@code in-memory-ledger} */
+    IN_MEMORY_LEDGER(
+            "The ledger is in memory, so that a crash during a commit leaves prepared branches whose outcome "
+                    + "nobody knows.",
+            "Use a group or an embedded ledger in a folder, except in tests."),
+    /** {@code changed-group} */
+    CHANGED_GROUP(
+            "The nodes now belong to another group, which does not know the earlier transactions and may give out"
+                    + " lower fencing tokens.",
+            "Find out with `nemcon status --check` why the group was founded anew, and then restart the "
+                    + "application."),
+    /** {@code resource-without-agent} */
+    RESOURCE_WITHOUT_AGENT(
+            "No agent in this process recovers an enlisted `XAResource`, so that after a crash its branch stays "
+                    + "in doubt with its locks or messages.",
+            "Register an `XaRecoverableResource` for it at start-up. If a standalone agent recovers it, accept "
+                    + "the risk."),
+    // Database servers
+
+    /** {@code unforced-commits} */
+    UNFORCED_COMMITS(
+            "The database does not force commits to disk, so that a crash of its server or machine can lose one "
+                    + "half of a transaction.",
+            "Change the setting that the message names."),
+    /** {@code unsafe-last-resource} */
+    UNSAFE_LAST_RESOURCE(
+            "A database's own commit decides transactions although a failover can lose that commit, while the "
+                    + "other databases keep theirs.",
+            "Use synchronous replication, or let the group decide."),
+    /** {@code unsafe-replication} */
+    UNSAFE_REPLICATION(
+            "The server's binary log does not carry prepared transactions safely, so that a replica or a recovery"
+                    + " from the log can differ from the primary.",
+            "Change the setting that the message names."),
+    /** {@code database-proxy} */
+    DATABASE_PROXY(
+            "A proxy stands before the database, so that commands of one branch can reach different sessions or "
+                    + "servers.",
+            "Connect to the server directly."),
+    /** {@code several-servers} */
+    SEVERAL_SERVERS(
+            "The URL lets connections go to several writable servers, so that one resource's rows and its "
+                    + "recovery can end up in different places.",
+            "Name one writable server, or servers of which only one accepts writes."),
+    /** {@code missing-commit-markers} */
+    MISSING_COMMIT_MARKERS(
+            "The table for commit markers is missing, so that the outcome of a commit whose reply was lost cannot"
+                    + " always be found out.",
+            "Create the table or grant the privileges that the message names."),
+    /** {@code unnoticed-restore} */
+    UNNOTICED_RESTORE(
+            "The database has no commit counter or stored id, so that a restore or failover that loses commits "
+                    + "can stay unnoticed.",
+            "Create the table or grant the privileges that the message names."),
+    /** {@code outdated-tables} */
+    OUTDATED_TABLES(
+            "Nemcon's tables or triggers in the database are those of an earlier release, and lack a safeguard of"
+                    + " this one.",
+            "Run the upgrade step that the message names."),
+    // Services
+
+    /** {@code undeclared-service} */
+    UNDECLARED_SERVICE(
+            "A transaction sends a modifying request to a service that is not declared, whose work commits by "
+                    + "itself and survives a rollback.",
+            "Add the service to `nemcon.services.called`. If it cannot take part, call it after the commit, or "
+                    + "accept the risk for its name."),
+    /** {@code unjoined-request} */
+    UNJOINED_REQUEST(
+            "A request carries a transaction that this service does not join, so that its writes commit by "
+                    + "themselves.",
+            "Add its path to `nemcon.services.join-paths`, and serve it with a servlet, gRPC or Dubbo."),
+    /** {@code unconfirmed-call} */
+    UNCONFIRMED_CALL(
+            "A declared service has not confirmed that it joined the transaction, so that its work may have "
+                    + "committed by itself.",
+            "Let that service use Nemcon and join the path, and let proxies pass Nemcon's headers."),
+    /** {@code unnumbered-call} */
+    UNNUMBERED_CALL(
+            "A request joins a transaction without a call number, so that a repeated request does its work twice,"
+                    + " and a lost reply does not stop the commit.",
+            "Send the call through one of Nemcon's client integrations, or with `Propagation.call`."),
+    /** {@code ignored-failed-call} */
+    IGNORED_FAILED_CALL(
+            "A transaction commits although one of its calls of a service has failed, so that the service's half "
+                    + "is missing.",
+            "Let the failure roll the transaction back. If the fallback is complete without that service, accept "
+                    + "the risk for its name."),
+    /** {@code shared-database} */
+    SHARED_DATABASE(
+            "Two processes of one transaction use the same database in separate branches, which do not see each "
+                    + "other's writes and can wait for each other's locks.",
+            "Let only one service use each table in a transaction."),
+    /** {@code older-release} */
+    OLDER_RELEASE(
+            "A service or group of an earlier release takes part, which cannot refuse a repeated call or passes "
+                    + "locks on early.",
+            "Upgrade the nodes first, and then all applications."),
+    /** {@code thread-lock-in-service} */
+    THREAD_LOCK_IN_SERVICE(
+            "A service writes in a caller's transaction under a lock that its thread holds, and the commit does "
+                    + "not depend on that lock.",
+            "Take the lock for the transaction, with `LockingTransaction.lock` or `@TransactionLock`."),
+    /** {@code joined-persistence-context} */
+    JOINED_PERSISTENCE_CONTEXT(
+            "A service's entity manager is not flushed in the caller's transaction, so that changes of entities "
+                    + "are lost or commit by themselves.",
+            "Let the persistence unit use JTA and Spring's shared entity manager."),
+    // Messages
+
+    /** {@code broker-without-xa} */
+    BROKER_WITHOUT_XA(
+            "A JMS connection factory has no XA support, so that its messages are sent even if the transaction "
+                    + "rolls back.",
+            "Use the broker's XA connection factory, or the outbox."),
+    /** {@code listener-outside-transaction} */
+    LISTENER_OUTSIDE_TRANSACTION(
+            "A listener receives its messages outside the transaction, so that a failure loses a message or "
+                    + "repeats its work.",
+            "Let the listener container use Nemcon's connection factory and transaction manager."),
+    /** {@code consumer-per-transaction} */
+    CONSUMER_PER_TRANSACTION(
+            "A topic's consumer is created for each transaction, so that it misses the messages that arrive in "
+                    + "between.",
+            "Use a durable or shared subscription, or keep the consumer open.");
+
+    private final String id;
+    private final String consequence;
+    private final String remedy;
+
+    RiskKind(String consequence, String remedy) {
+        this.id = name().toLowerCase(Locale.ROOT).replace('_', '-');
+        this.consequence = consequence;
+        this.remedy = remedy;
+    }
+
+    /** Returns the kind with this id; empty if this release has none. */
+    public static Optional<RiskKind> withId(String id) {
+        return Arrays.stream(values()).filter(kind -> kind.id.equals(id)).findFirst();
+    }
+
+    /** The name in logs, metrics and {@code nemcon.accepted-risks}, such as {@code unforced-commits}. */
+    public String id() {
+        return id;
+    }
+
+    /** One sentence on what can go wrong. */
+    public String consequence() {
+        return consequence;
+    }
+
+    /** What to do about it. */
+    public String remedy() {
+        return remedy;
+    }
+
+    /** Whether data goes wrong only after a crash, failover or restore. A ledger in memory accepts these risks. */
+    public boolean needsCrash() {
+        return switch (this) {
+            case MISSING_COMMIT_MARKERS,
+                    RESOURCE_WITHOUT_AGENT,
+                    UNFORCED_COMMITS,
+                    UNNOTICED_RESTORE,
+                    UNSAFE_LAST_RESOURCE,
+                    UNSAFE_REPLICATION -> true;
+            default -> false;
+        };
+    }
+}
