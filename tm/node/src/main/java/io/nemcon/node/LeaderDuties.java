@@ -384,7 +384,9 @@ final class LeaderDuties {
     private void endLockDelays(long nowNs) {
         if (nowNs - delaysEndedNs >= DELAYS_INTERVAL_NS && ledger.get().hasLockDelays()) {
             delaysEndedNs = nowNs;
-            proposeOwn(new Command.EndLockDelays());
+            if (ledger.get().lockDelaysDueMs() <= estimatedTimeMs(nowNs)) { // a minimum time may last for days
+                proposeOwn(new Command.EndLockDelays());
+            }
         }
     }
 

@@ -9,14 +9,20 @@ import io.nemcon.core.protocol.Result;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes claims on locks, and blocks the calling thread until they are granted. Thread-safe. */
 public final class Claiming {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Claiming.class);
 
     /** A longer list of names would hide the reason that follows it in a message. */
     private static final int NAMES_SHOWN_MAX = 8;
@@ -35,6 +41,7 @@ public final class Claiming {
     private final Host host;
     private final Sessions sessions;
     private final AtomicLong others = new AtomicLong();
+    private final AtomicBoolean warnedOfRefusal = new AtomicBoolean();
 
     Claiming(Host host, Sessions sessions) {
         this.host = host;
@@ -81,6 +88,35 @@ public final class Claiming {
             }
         }
         return claim.leftNanos(host.nanoTime()) >= 0;
+    }
+
+    /**
+     * Tells the group the minimum time of a granted claim, and waits for its answer. If none comes in time, the request
+     * is repeated in the background. After an interrupt the claim is released.
+     */
+    void reserve(LockClaim claim, Duration minimum, long nanos) throws InterruptedException {
+        long minimumMs = Math.min(TimeUnit.MILLISECONDS.convert(minimum), LockCommand.Reserve.MINIMUM_MS_MAX);
+        if (minimumMs == 0) {
+            return;
+        }
+        String names = names(claim.acquire().wants());
+        CompletableFuture<Void> answered = claim.reserve(minimumMs).thenAccept(result -> {
+            if (result instanceof Result.Refused refused && warnedOfRefusal.compareAndSet(false, true)) {
+                LOG.warn(
+                        "{}: the group cannot keep minimum times, so they end when this application shuts down, and a"
+                                + " job may then run twice; upgrade the nodes: {}",
+                        names,
+                        refused.why());
+            }
+        });
+        try {
+            host.await(answered, nanos);
+        } catch (TimeoutException | ExecutionException unanswered) {
+            LOG.warn("{}: the group has not confirmed the minimum time yet; it may end with this process", names);
+        } catch (InterruptedException interrupted) {
+            claim.release();
+            throw interrupted;
+        }
     }
 
     private boolean isUncertain(LockClaim claim) {

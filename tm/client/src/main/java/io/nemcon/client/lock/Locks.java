@@ -47,8 +47,9 @@ public interface Locks {
      * Takes the exclusive lock of this name if it is free now, for a job that several processes start at about the same
      * time. It is not reentrant. Every commit of the calling thread depends on it until it is closed.
      *
-     * @param atLeast the lock stays taken for this long even if it is closed earlier, unless the client is closed. If
-     *     the process dies, nobody gets the lock for this long, but for an hour at most
+     * @param atLeast the lock stays taken for this long even if it is closed earlier. If the client is closed or the
+     *     process dies, the group keeps it for the rest of that time, up to 31 days after the grant; that needs ledger
+     *     version 14. After a death nobody gets the lock for this long again, but for an hour at most
      * @param atMost after this time the lock is lost
      * @return null if the lock is taken, or if the group does not answer within 10 seconds
      * @throws LockException if the group refuses the lock, or if there is no session with the group

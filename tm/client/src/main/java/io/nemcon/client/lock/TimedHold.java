@@ -37,12 +37,18 @@ final class TimedHold implements TimedLock, HeldClaim {
     private boolean keptForMinimum;
 
     private TimedHold(
-            Claiming claiming, ThreadHolds holds, Host.Timer timer, Hold hold, Duration atLeast, Duration atMost) {
+            Claiming claiming,
+            ThreadHolds holds,
+            Host.Timer timer,
+            Hold hold,
+            long grantedNanos,
+            Duration atLeast,
+            Duration atMost) {
         this.claiming = claiming;
         this.holds = holds;
         this.timer = timer;
         this.hold = hold;
-        this.grantedNanos = claiming.nanoTime();
+        this.grantedNanos = grantedNanos;
         this.atLeastNanos = TimeUnit.NANOSECONDS.convert(atLeast);
         this.atMostNanos = TimeUnit.NANOSECONDS.convert(atMost);
     }
@@ -68,6 +74,8 @@ final class TimedHold implements TimedLock, HeldClaim {
         if (claim == null) {
             return null;
         }
+        long grantedNanos = claiming.nanoTime();
+        claiming.reserve(claim, atLeast, ANSWER_NANOS); // before the job begins, so that it outlasts a crash too
         holds.granted(claim);
         if (before != null) { // it has expired; a transaction that was open under it still depends on it
             before.count = 0;
@@ -75,7 +83,7 @@ final class TimedHold implements TimedLock, HeldClaim {
         }
         Hold hold = new Hold(new Grant(claim), true);
         holds.add(wants, hold);
-        TimedHold lock = new TimedHold(claiming, holds, timer, hold, atLeast, atMost);
+        TimedHold lock = new TimedHold(claiming, holds, timer, hold, grantedNanos, atLeast, atMost);
         lock.start();
         return lock;
     }

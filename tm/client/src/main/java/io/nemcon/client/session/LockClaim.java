@@ -125,6 +125,14 @@ public final class LockClaim extends NumberWindow.Slot {
         claims.release(this);
     }
 
+    /**
+     * Has the group keep the locks from others until this long after the grant, even if the session ends. The request
+     * is repeated until it is answered. Completes on a thread that must not block.
+     */
+    public CompletableFuture<Result> reserve(long minimumMs) {
+        return claims.reserve(this, minimumMs);
+    }
+
     /** Like {@link #release}, for a lock that nobody waits for: the group is told a moment later, of many at once. */
     public void releaseLater() {
         giveUp();

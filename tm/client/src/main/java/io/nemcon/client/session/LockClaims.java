@@ -136,6 +136,13 @@ public final class LockClaims {
         return ask(query).thenApply(answer -> (LockAnswer.Locks) answer);
     }
 
+    /** See {@link LockClaim#reserve}. */
+    CompletableFuture<Result> reserve(LockClaim claim, long minimumMs) {
+        Reserving reserving = new Reserving(claim, minimumMs);
+        reserving.send();
+        return reserving.answer;
+    }
+
     void release(LockClaim claim) {
         new Releasing(List.of(claim)).send();
     }
@@ -313,6 +320,38 @@ public final class LockClaims {
                 }
                 onSessionEnded(result);
             }
+        }
+    }
+
+    private final class Reserving extends Repeated {
+
+        private final CompletableFuture<Result> answer = new CompletableFuture<>();
+        private final LockCommand.Reserve command;
+
+        Reserving(LockClaim claim, long minimumMs) {
+            super(claim);
+            this.command = new LockCommand.Reserve(claim.requestNumber(), minimumMs);
+            claim.removed().thenRun(() -> answer.complete(new Result.NotApplicable()));
+        }
+
+        @Override
+        CompletableFuture<Result> request() {
+            return LockClaims.this.send(new Command.FromSession(claim.session().header(), command));
+        }
+
+        @Override
+        void onFailure(GroupException failure) {
+            if (failure.knowledge() == GroupException.Knowledge.REFUSED) {
+                onResult(new Result.Refused(String.valueOf(failure.getMessage())));
+            } else if (!claim.isGivenUp()) {
+                super.onFailure(failure);
+            }
+        }
+
+        @Override
+        void onResult(Result result) {
+            onSessionEnded(result);
+            answer.complete(result);
         }
     }
 

@@ -8,6 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,39 @@ class TimedLockTest {
 
         assertThat(lock.isValid(Duration.ZERO)).isFalse();
         assertTaken();
+    }
+
+    @Test
+    void itsMinimumTimeOutlastsItsClient() throws Exception {
+        lock(LONG, LONG).close();
+
+        one.close();
+
+        assertThat(other.locks().tryLockFor("job", Duration.ZERO, LONG)).isNull();
+    }
+
+    @Test
+    void theGroupFreesItAfterTheMinimumTimeOfAClosedClient() throws Exception {
+        lock(Duration.ofSeconds(1), LONG).close();
+
+        one.close();
+
+        awaitFree();
+    }
+
+    @Test
+    void aGroupWithAnOlderLedgerGrantsItAllTheSame(@TempDir Path elsewhere) throws Exception {
+        LedgerVersions older =
+                new LedgerVersions(LedgerVersions.WITH_MINIMUM_TIMES - 1, LedgerVersions.OURS.neededBy());
+        try (LockGroup old = new LockGroup(elsewhere, older)) {
+            Nemcon client = old.client("one");
+
+            assertThat(client.locks().tryLockFor("job", LONG, LONG).isValid(Duration.ZERO))
+                    .isTrue();
+            client.close();
+
+            assertThat(old.locks()).isEmpty();
+        }
     }
 
     @Test

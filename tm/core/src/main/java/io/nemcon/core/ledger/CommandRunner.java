@@ -36,7 +36,7 @@ final class CommandRunner implements Command.Visitor<Result> {
     @Override
     public Result leaderStarted(Command.LeaderStarted command) {
         ledger.registry.renewAll(ledger.timeMs);
-        ledger.locks.renewDelays(ledger.timeMs);
+        ledger.locks.renewDelays(ledger.newId(), ledger.timeMs);
         return new Result.Done();
     }
 

@@ -261,9 +261,14 @@ public final class Ledger {
         return names;
     }
 
-    /** Whether a lock is reserved after its session expired. */
+    /** Whether a lock is reserved after its session has ended. */
     public boolean hasLockDelays() {
         return locks.hasDelays();
+    }
+
+    /** Returns when the next reservation of a lock ends; {@link Long#MAX_VALUE} if there is none. */
+    public long lockDelaysDueMs() {
+        return locks.delaysDueMs();
     }
 
     /** Returns the current state of these topics as changes: one for each element. */

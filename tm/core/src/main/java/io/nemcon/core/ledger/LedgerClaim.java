@@ -40,7 +40,10 @@ final class LedgerClaim {
     final @Nullable Gtrid joined;
 
     final List<LockWant> wants;
-    final int delayMs;
+
+    /** How long it is reserved after its session has expired; 0 once the session has ended in another way. */
+    int delayMs;
+
     final String note;
 
     /** Its place in queues. */
@@ -59,6 +62,9 @@ final class LedgerClaim {
 
     /** End of the reservation; 0 if there is none. */
     long reservedUntilMs;
+
+    /** End of the minimum time, until which it is reserved however its session ends; 0 if there is none. */
+    long minimumUntilMs;
 
     /** Transactions that it is kept for: they may rely on it, and are not finished. */
     final List<Gtrid> committing = new ArrayList<>(1);
@@ -102,6 +108,11 @@ final class LedgerClaim {
         return new LockCommand.Acquire(thread, sequence, wants, true, delayMs, note);
     }
 
+    /** Returns the end of a reservation whose delay begins at that time. */
+    long reservationEndMs(long nowMs) {
+        return Math.max(nowMs + delayMs, minimumUntilMs);
+    }
+
     ClaimState state() {
         if (token == 0) {
             return ClaimState.WAITING;
@@ -135,6 +146,9 @@ final class LedgerClaim {
         }
         hash.add(delayMs).add(note).add(ticket).add(askedMs).add(upgrades);
         hash.add(token).add(grantedMs).add(lost ? 1 : 0).add(reservedUntilMs).add(committing.size());
+        if (minimumUntilMs != 0) {
+            hash.add(minimumUntilMs);
+        }
         for (Gtrid gtrid : committing) {
             hash.add(gtrid.session().index()).add(gtrid.sequence());
         }

@@ -144,6 +144,19 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         return new Result.Done();
     }
 
+    @Override
+    public Result reserve(LockCommand.Reserve command) {
+        if (alive == null) {
+            return new Result.SessionEnded(sender);
+        }
+        LedgerClaim claim = ledger.locks.find(sender, command.claim());
+        if (claim == null || claim.token == 0 || claim.lost) {
+            return new Result.NotApplicable();
+        }
+        claim.minimumUntilMs = claim.grantedMs + command.minimumMs();
+        return new Result.Done();
+    }
+
     /**
      * Keeps locks for announced branches. The outcome is looked up first: a copy that comes after the decision changes
      * nothing.

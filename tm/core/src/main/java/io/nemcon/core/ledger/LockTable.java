@@ -337,14 +337,19 @@ final class LockTable {
         return claims == null ? List.of() : List.copyOf(claims.byNumber.values());
     }
 
-    /** Ends the session's claims. If it expired, held locks stay reserved for the delay that it asked for. */
+    /**
+     * Ends the session's claims. Held locks stay reserved for the rest of their minimum time and, if the session
+     * expired, for the delay that it asked for.
+     */
     void sessionEnded(SessionId session, EndReason reason, long newId, long nowMs) {
         List<LedgerClaim> dropped = new ArrayList<>();
         for (LedgerClaim claim : ofSession(session)) {
-            if (claim.token != 0 && !claim.lost && claim.delayMs > 0 && reason == EndReason.EXPIRED) {
+            int delayMs = reason == EndReason.EXPIRED ? claim.delayMs : 0;
+            if (claim.token != 0 && !claim.lost && (delayMs > 0 || claim.minimumUntilMs > nowMs)) {
                 claim.lost = true;
                 tellElections(claim, null);
-                claim.reservedUntilMs = nowMs + claim.delayMs;
+                claim.delayMs = delayMs;
+                claim.reservedUntilMs = claim.reservationEndMs(nowMs);
                 reserved.add(claim);
             } else {
                 dropped.add(claim);
@@ -353,9 +358,18 @@ final class LockTable {
         drop(dropped, newId, nowMs);
     }
 
-    /** Begins all delays anew under a new leader, whose clock may be ahead. */
-    void renewDelays(long nowMs) {
-        reserved.forEach(claim -> claim.reservedUntilMs = nowMs + claim.delayMs);
+    /**
+     * Begins all delays anew under a new leader, whose clock may be ahead. Minimum times do not begin anew, or each
+     * start of an embedded ledger would extend them. Those that are over end here, before anybody asks for their locks.
+     */
+    void renewDelays(long newId, long nowMs) {
+        reserved.forEach(claim -> claim.reservedUntilMs = claim.reservationEndMs(nowMs));
+        endDelays(newId, nowMs);
+    }
+
+    /** Returns when the next reservation ends; {@link Long#MAX_VALUE} if there is none. */
+    long delaysDueMs() {
+        return reserved.stream().mapToLong(claim -> claim.reservedUntilMs).min().orElse(Long.MAX_VALUE);
     }
 
     boolean hasDelays() {

@@ -14,6 +14,7 @@ final class LocksSnapshot {
     private static final int LOST = 1;
 
     private static final int JOINED = 2;
+    private static final int MINIMUM = 4;
 
     private LocksSnapshot() {}
 
@@ -34,9 +35,14 @@ final class LocksSnapshot {
         LockCodec.writeAcquire(out, claim.asked());
         out.writeVar(claim.ticket).writeLong(claim.askedMs).writeLong(claim.upgrades);
         out.writeVar(claim.token).writeLong(claim.grantedMs);
-        out.writeVar((claim.lost ? LOST : 0) | (claim.joined == null ? 0 : JOINED));
+        out.writeVar((claim.lost ? LOST : 0)
+                | (claim.joined == null ? 0 : JOINED)
+                | (claim.minimumUntilMs == 0 ? 0 : MINIMUM));
         if (claim.joined != null) {
             claim.joined.writeTo(out);
+        }
+        if (claim.minimumUntilMs != 0) {
+            out.writeLong(claim.minimumUntilMs);
         }
         out.writeLong(claim.reservedUntilMs).writeVar(claim.committing.size());
         claim.committing.forEach(gtrid -> gtrid.writeTo(out));
@@ -51,13 +57,14 @@ final class LocksSnapshot {
         long upgrades = in.readLong();
         long token = in.readVar();
         long grantedMs = in.readLong();
-        int flags = in.readCount(LOST | JOINED);
+        int flags = in.readCount(LOST | JOINED | MINIMUM);
         Gtrid joined = (flags & JOINED) == 0 ? null : Gtrid.readFrom(in);
         LedgerClaim claim = new LedgerClaim(session, number, asked, joined, ticket, askedMs);
         claim.upgrades = upgrades;
         claim.token = token;
         claim.grantedMs = grantedMs;
         claim.lost = (flags & LOST) != 0;
+        claim.minimumUntilMs = (flags & MINIMUM) == 0 ? 0 : in.readLong();
         claim.reservedUntilMs = in.readLong();
         for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
             claim.committing.add(Gtrid.readFrom(in));

@@ -169,6 +169,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
                 ledger.locks.keepForJoined(holder, ledger.joins.begunBy(holder.session));
             }
             holder.reservedUntilMs = 0;
+            holder.minimumUntilMs = 0;
             ledger.emit(new Effect.LockForced(lock.name, holder.session, holder.number, command.who(), command.why()));
             if (!abortsWhatADatabaseMayDecide(holder)) {
                 dropped.add(holder);

@@ -62,6 +62,7 @@ public final class CommandCodec {
     private static final int END_LOCK_DELAYS = 45;
     private static final int ANNOUNCE = 46;
     private static final int ACQUIRE_JOINED = 47;
+    private static final int RESERVE = 48;
 
     private CommandCodec() {}
 
@@ -126,7 +127,7 @@ public final class CommandCodec {
                     SCANNED,
                     OPEN_INCIDENT,
                     RECOGNIZE -> new Command.FromSession(readHeader(in), readBody(tag, in));
-            case DECIDE_LOCKED, ACQUIRE, ACQUIRE_JOINED, RELEASE, ASK_BACK, ANNOUNCE ->
+            case DECIDE_LOCKED, ACQUIRE, ACQUIRE_JOINED, RELEASE, RESERVE, ASK_BACK, ANNOUNCE ->
                 new Command.FromSession(readHeader(in), readLockBody(tag, in));
             case RegistryCodec.REGISTER, RegistryCodec.DEREGISTER, RegistryCodec.SET_HEALTH, RegistryCodec.RENEW ->
                 new Command.FromSession(readHeader(in), RegistryCodec.read(tag, in));
@@ -202,6 +203,7 @@ public final class CommandCodec {
             case ACQUIRE -> LockCodec.readAcquire(in);
             case ACQUIRE_JOINED -> new LockCommand.AcquireJoined(Gtrid.readFrom(in), LockCodec.readAcquire(in));
             case RELEASE -> new LockCommand.Release(LockCodec.readNumbers(in, LockCommand.Release.CLAIMS_MAX));
+            case RESERVE -> new LockCommand.Reserve(in.readVar(), in.readVar());
             case ANNOUNCE ->
                 new LockCommand.Announce(
                         Gtrid.readFrom(in), readDecidedBranches(in), LockCodec.readNumbers(in, TOKENS_MAX));
@@ -384,6 +386,11 @@ public final class CommandCodec {
         public ByteWriter release(LockCommand.Release command) {
             LockCodec.writeNumbers(body.begin(RELEASE), command.claims());
             return body.out;
+        }
+
+        @Override
+        public ByteWriter reserve(LockCommand.Reserve command) {
+            return body.begin(RESERVE).writeVar(command.claim()).writeVar(command.minimumMs());
         }
 
         @Override

@@ -42,7 +42,8 @@ import java.util.stream.Collectors;
  *     restored ({@link OperatorCommand.DeclareRestore}), and may then be rolled back; a resource is bound to one
  *     database server ({@link DeciderCommand.ServerFound}); it may be removed while sessions that have closed it are
  *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@code JoinSecret}), and are
- *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService})
+ *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService}); the minimum time of a
+ *     lock outlasts its session ({@link LockCommand.Reserve})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -135,6 +136,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a session may have to show a key to join a transaction. */
     public static final int WITH_JOIN_KEYS = 14;
 
+    /** Since this version a lock may have a minimum time that outlasts its session. */
+    public static final int WITH_MINIMUM_TIMES = 14;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
 
@@ -173,6 +177,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         }
         if (request.body() instanceof DeciderCommand.Counted) {
             return WITH_COUNTERS;
+        }
+        if (request.body() instanceof LockCommand.Reserve) {
+            return WITH_MINIMUM_TIMES;
         }
         if (request.body() instanceof DeciderCommand.UsedDatabases) {
             return WITH_USED_DATABASES;

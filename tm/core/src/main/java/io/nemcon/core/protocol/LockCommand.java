@@ -98,6 +98,30 @@ public sealed interface LockCommand extends SessionCommand {
         }
     }
 
+    /**
+     * Gives a held claim a minimum time: if its session ends earlier, for whatever reason, nobody gets the locks until
+     * that time is over. A release still frees them at once. A repeat changes nothing.
+     *
+     * @param minimumMs counted from the grant
+     */
+    record Reserve(long claim, long minimumMs) implements LockCommand {
+
+        /** Minimum time of a claim, in milliseconds: 31 days. */
+        public static final long MINIMUM_MS_MAX = 31 * 86_400_000L;
+
+        public Reserve {
+            if (minimumMs < 0 || minimumMs > MINIMUM_MS_MAX) {
+                throw new IllegalArgumentException("the minimum time of a lock must be between 0 and " + MINIMUM_MS_MAX
+                        + " ms, but is " + minimumMs + " ms");
+            }
+        }
+
+        @Override
+        public <R> R accept(LockCommand.Visitor<R> visitor) {
+            return visitor.reserve(this);
+        }
+    }
+
     /** Asks the holders of a lock to give it up soon. They are told, and nothing else happens. */
     record AskBack(LockName lock) implements LockCommand {
         @Override
@@ -137,6 +161,8 @@ public sealed interface LockCommand extends SessionCommand {
         R acquireJoined(AcquireJoined command);
 
         R release(Release command);
+
+        R reserve(Reserve command);
 
         R askBack(AskBack command);
 

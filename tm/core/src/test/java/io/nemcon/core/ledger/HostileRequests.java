@@ -157,7 +157,9 @@ final class HostileRequests {
                         any(TEXTS));
             case 12 ->
                 random.nextInt(4) == 0
-                        ? new LockCommand.AskBack(lock())
+                        ? random.nextBoolean()
+                                ? new LockCommand.AskBack(lock())
+                                : new LockCommand.Reserve(random.nextInt(2_000), random.nextInt(100_000))
                         : new LockCommand.Release(
                                 list(20, () -> random.nextBoolean() ? number() : random.nextInt(2_000)));
             default -> registryCommand();

@@ -103,6 +103,7 @@ final class LedgerStoryCommands {
             case "announces" ->
                 new LockCommand.Announce(cast.gtrid(line.at(2)), StoryNames.branches(line.at(3)), tokens(line));
             case "announces-locks" -> new LockCommand.Announce(cast.gtrid(line.at(2)), List.of(), tokens(line));
+            case "reserves" -> new LockCommand.Reserve(Long.parseLong(line.at(2)), StoryLine.milliseconds(line.at(3)));
             case "asks-back" -> new LockCommand.AskBack(new LockName(line.at(2)));
             case "decides-in" -> new DeciderCommand.DecidesIn(resources(line.at(2)), line.number("for", 0));
             case "settles" -> new DeciderCommand.Settle(new ResourceName(line.at(2)), gtrids(line.at(3)));

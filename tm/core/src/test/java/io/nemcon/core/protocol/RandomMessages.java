@@ -75,7 +75,10 @@ final class RandomMessages {
             case 9 -> lockedDecide();
             case 10 -> random.nextBoolean() ? acquire() : acquireJoined();
             case 11 -> new LockCommand.Release(list(5, this::number));
-            case 12 -> new LockCommand.AskBack(lock());
+            case 12 ->
+                random.nextBoolean()
+                        ? new LockCommand.AskBack(lock())
+                        : new LockCommand.Reserve(number(), random.nextInt(Integer.MAX_VALUE));
             case 13, 14, 15 -> registryCommand();
             case 0, 1 ->
                 new SessionCommand.Decide(

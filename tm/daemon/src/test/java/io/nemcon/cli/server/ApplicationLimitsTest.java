@@ -201,6 +201,7 @@ class ApplicationLimitsTest {
                 acquire("nemcon-call/" + gtrid + "/1-ab"),
                 new LockCommand.AcquireJoined(gtrid, acquire("shop/b")),
                 new LockCommand.AskBack(new LockName("shop/a")),
+                new LockCommand.Reserve(1, 1_000),
                 new LockCommand.Announce(gtrid, List.of(), List.of()),
                 new RegistryCommand.Register(instanceOf("shop"), 1),
                 new RegistryCommand.SetHealth(instance, Health.values()[0], 2),

@@ -107,10 +107,10 @@ public final class Changes {
             return EVERYTHING;
         } else if (command instanceof Command.EndLockDelays) {
             return of(Topic.LOCKS);
+        } else if (command instanceof Command.LeaderStarted) {
+            return of(Topic.MEMBERS, Topic.LOCKS); // it ends the minimum times that are over
         }
-        return command instanceof Command.LeaderStarted || command instanceof Command.RaiseVersion
-                ? of(Topic.MEMBERS)
-                : NOTHING;
+        return command instanceof Command.RaiseVersion ? of(Topic.MEMBERS) : NOTHING;
     }
 
     private static int changedBy(SessionCommand request) {

@@ -235,6 +235,12 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         return command;
     }
 
+    /** A session can reserve only its own claims. */
+    @Override
+    public SessionCommand reserve(LockCommand.Reserve command) {
+        return command;
+    }
+
     @Override
     public SessionCommand askBack(LockCommand.AskBack command) {
         may.requireLock(command.lock());

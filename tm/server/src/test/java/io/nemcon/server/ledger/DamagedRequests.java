@@ -276,7 +276,7 @@ final class DamagedRequests {
                         BranchId.of(gtrid(), ORDERS, 0).toString(),
                         any(TEXTS));
             case 8 -> new LockCommand.Release(List.of(1L, 2L));
-            case 9 -> new LockCommand.AskBack(lock());
+            case 9 -> random.nextBoolean() ? new LockCommand.AskBack(lock()) : new LockCommand.Reserve(1, 1_000);
             case 10 -> new RegistryCommand.Register(instance(), random.nextInt(99));
             case 11 -> new RegistryCommand.Deregister(instance().key(), random.nextInt(99));
             default ->
