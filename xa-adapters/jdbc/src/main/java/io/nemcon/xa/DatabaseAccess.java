@@ -1,5 +1,6 @@
 package io.nemcon.xa;
 
+import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
@@ -92,9 +93,7 @@ final class DatabaseAccess implements AutoCloseable {
                             + missing.getMessage() + "); use a current version of the driver",
                     missing);
         } catch (SQLException e) {
-            if (source != null
-                    || wrapper != null
-                    || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
+            if (source != null || wrapper != null || RiskRegistry.refusalIn(e) != null || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
                 throw e;
             }
             settings = declared;
@@ -231,7 +230,7 @@ final class DatabaseAccess implements AutoCloseable {
         try {
             reasonForLocalMode = adapter != null && obstacle.isEmpty() ? adapter.reasonToStayLocal(settings) : obstacle;
         } catch (SQLException e) {
-            if (!settings.isOnlyResource()) {
+            if (!settings.isOnlyResource() || RiskRegistry.refusalIn(e) != null) {
                 throw e;
             }
             reasonForLocalMode = Connecting.describe(e); // If the error lasts, local mode reports it with its remedy.

@@ -1,5 +1,8 @@
 package io.nemcon.xa;
 
+import java.sql.DatabaseMetaData;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
@@ -53,6 +56,7 @@ public final class NemconDataSourceBuilder {
     private final Enlister enlister;
     private final RecoveryRegistrar registrar;
     private final ResourceName name;
+    private final RiskRegistry risks;
     private final HikariConfig poolConfig = new HikariConfig();
     private final Map<String, String> properties = new HashMap<>();
     private @Nullable DataSource source;
@@ -75,6 +79,7 @@ public final class NemconDataSourceBuilder {
         this.enlister = enlister;
         this.registrar = registrar;
         this.name = name;
+        this.risks = RiskRegistry.of(enlister.risks());
         poolConfig.setPoolName("nemcon-" + name);
         poolConfig.setMaximumPoolSize(POOL_SIZE);
     }
@@ -307,6 +312,7 @@ public final class NemconDataSourceBuilder {
      *
      * @throws SQLException if the database does not answer or can't take part as configured; then nothing is
      *     registered, and nothing left open
+     * @throws RiskRefusedException if the database has a risk that the client refuses; nothing is left open either
      * @throws IllegalArgumentException if the driver's class is not there, or refuses a property
      * @throws IllegalStateException if there is no URL, or the agent already has a database of this name
      */
@@ -327,6 +333,10 @@ public final class NemconDataSourceBuilder {
                 database.close();
             }
             access.close();
+            RiskRefusedException refused = RiskRegistry.refusalIn(e);
+            if (refused != null) {
+                throw refused;
+            }
             if (!(e instanceof SQLException && access.choseTwoPhase())) {
                 throw e;
             }
@@ -360,7 +370,7 @@ public final class NemconDataSourceBuilder {
                 properties,
                 verifyTimeout,
                 answerTimeout,
-                onePhaseWitness);
+                onePhaseWitness).withRisks(risks);
         return new DatabaseAccess(adapter, declared, pool, given, applicationPool != null);
     }
 
@@ -394,6 +404,7 @@ public final class NemconDataSourceBuilder {
         }
         RedoShipping.requirePrivileges(settings);
         ServerTimeouts timeouts = access.serverTimeouts(database, pool);
+        String description = describe(pool, settings);
         logWhoDecides(settings, database, Databases.limits(database, admission, timeouts));
         NemconDataSource built = new NemconDataSource(
                 enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
@@ -404,10 +415,20 @@ public final class NemconDataSourceBuilder {
         registrar.register(recoverable);
         registrar.onRetire(name, built::close);
         access.started();
+        risks.log().resourceOpened(name.toString(), description);
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());
         }
         return built;
+    }
+
+    /** Returns the product and the mode, for the summary at start-up. */
+    private static String describe(ConnectionPool pool, AdapterSettings settings) throws SQLException {
+        try (Connection connection = pool.borrow()) {
+            DatabaseMetaData server = connection.getMetaData();
+            return server.getDatabaseProductName() + " " + server.getDatabaseMajorVersion() + ", mode "
+                    + settings.mode().label();
+        }
     }
 
     /** The Spring Boot starter may have enlisted the given pool already. Then the pool underneath is used. */

@@ -161,7 +161,8 @@ public final class MySqlAdapter
                 settings.answerTimeout(),
                 settings.onePhaseWitness(),
                 settings.login(),
-                settings.sideConnections());
+                settings.sideConnections(),
+                settings.risks());
     }
 
     @Override

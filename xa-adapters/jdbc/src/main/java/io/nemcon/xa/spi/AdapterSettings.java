@@ -1,5 +1,9 @@
 package io.nemcon.xa.spi;
 
+import java.util.List;
+import io.nemcon.client.risk.Risks;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.core.id.ResourceName;
@@ -23,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param onePhaseWitness whether a one-phase commit leaves proof of itself, at the price of a round trip or a row
  * @param login returns the present user and password, if they may change while the pool lives; null if they never do
  * @param sideConnections null if side connections are opened with the URL and the login
+ * @param risks those of the client that uses the database; the other constructors have risks logged as warnings
  */
 public record AdapterSettings(
         ResourceName name,
@@ -34,7 +39,8 @@ public record AdapterSettings(
         Duration answerTimeout,
         boolean onePhaseWitness,
         @Nullable Supplier<Credentials> login,
-        @Nullable SideConnections sideConnections) {
+        @Nullable SideConnections sideConnections,
+        Risks risks) {
 
     /** Property that lets the database's own commit decide transactions. */
     public static final String MAY_DECIDE = "nemcon.mayDecide";
@@ -54,6 +60,23 @@ public record AdapterSettings(
     public AdapterSettings {
         url = Adapters.direct(url);
         properties = Map.copyOf(properties);
+        risks = RiskRegistry.of(risks);
+    }
+
+    /** Settings that belong to no client. */
+    public AdapterSettings(
+            ResourceName name,
+            String url,
+            @Nullable String user,
+            @Nullable String password,
+            Map<String, String> properties,
+            Duration verifyTimeout,
+            Duration answerTimeout,
+            boolean onePhaseWitness,
+            @Nullable Supplier<Credentials> login,
+            @Nullable SideConnections sideConnections) {
+        this(name, url, user, password, properties, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections,
+                new RiskRegistry(RiskPolicy.WARN, List.of(), false));
     }
 
     /** Settings whose side connections are opened with the URL and the login. */
@@ -166,7 +189,7 @@ public record AdapterSettings(
     /** A copy with other timeouts. */
     public AdapterSettings withTimeouts(Duration verify, Duration answer) {
         return new AdapterSettings(
-                name, url, user, password, properties, verify, answer, onePhaseWitness, login, sideConnections);
+                name, url, user, password, properties, verify, answer, onePhaseWitness, login, sideConnections, risks);
     }
 
     /** A copy with another mode. */
@@ -179,7 +202,7 @@ public record AdapterSettings(
         Map<String, String> all = new HashMap<>(properties);
         all.put(key, value);
         return new AdapterSettings(
-                name, url, user, password, all, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections);
+                name, url, user, password, all, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections, risks);
     }
 
     /** A copy for a database that is reached through these connections. Its URL only describes it. */
@@ -194,7 +217,14 @@ public record AdapterSettings(
                 answerTimeout,
                 onePhaseWitness,
                 login,
-                connections);
+                connections,
+                risks);
+    }
+
+    /** A copy that reports to these risks. */
+    public AdapterSettings withRisks(Risks ofClient) {
+        return new AdapterSettings(
+                name, url, user, password, properties, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections, ofClient);
     }
 
     /** Leaves out passwords and properties, which may hold secrets. */
