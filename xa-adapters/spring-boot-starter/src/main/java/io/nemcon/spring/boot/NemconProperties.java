@@ -1,5 +1,8 @@
 package io.nemcon.spring.boot;
 
+import java.util.ArrayList;
+import java.util.List;
+import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.NemconConfig;
 import java.nio.file.Path;
@@ -91,6 +94,15 @@ public class NemconProperties {
     /** Whether the application's own JPA and JDBC transaction managers commit separately, or (join) share Nemcon's
      * transactions, so that a method of one manager and the methods that it calls of others commit atomically. */
     private OwnManagers transactionManagers = OwnManagers.SEPARATE;
+
+    /**
+     * Whether a set-up or a statement with which data can go wrong is only reported (warn), or is also stopped
+     * (refuse). New applications should refuse.
+     */
+    private RiskPolicy risks = RiskPolicy.WARN;
+
+    /** Risks that are neither refused nor logged as warnings. Each is an id, or id:subject. */
+    private List<String> acceptedRisks = new ArrayList<>();
 
     /** Nodes that are preferred for reads that need not be linearizable, comma-separated host:port. */
     private @Nullable String readFrom;
@@ -231,6 +243,22 @@ public class NemconProperties {
         this.transactionManagers = transactionManagers;
     }
 
+    public RiskPolicy getRisks() {
+        return risks;
+    }
+
+    public void setRisks(RiskPolicy risks) {
+        this.risks = risks;
+    }
+
+    public List<String> getAcceptedRisks() {
+        return acceptedRisks;
+    }
+
+    public void setAcceptedRisks(List<String> acceptedRisks) {
+        this.acceptedRisks = acceptedRisks;
+    }
+
     public @Nullable String getReadFrom() {
         return readFrom;
     }
@@ -287,7 +315,8 @@ public class NemconProperties {
      *     is
      */
     NemconConfig config(String application, Supplier<Path> own) {
-        NemconConfig config = ledger(own).decidedBy(decidedBy);
+        NemconConfig config = ledger(own).decidedBy(decidedBy).risks(risks);
+        config = set("accepted-risks", config::acceptedRisks, acceptedRisks);
         config = set("name", config::name, name == null ? application : name);
         config = set("transaction-timeout", config::transactionTimeout, transactionTimeout);
         config = set("request-timeout", config::requestTimeout, requestTimeout);
