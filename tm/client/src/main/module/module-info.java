@@ -13,6 +13,7 @@ module io.nemcon.client {
     exports io.nemcon.client.branch;
     exports io.nemcon.client.context;
     exports io.nemcon.client.http;
+    exports io.nemcon.client.incident;
     exports io.nemcon.client.internal to
             io.nemcon.agent, io.nemcon.jms, io.nemcon.services, io.nemcon.servlet,
             io.nemcon.spring.boot,

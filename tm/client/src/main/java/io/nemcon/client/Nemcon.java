@@ -2,6 +2,7 @@ package io.nemcon.client;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.incident.Incidents;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.lock.Locks;
 import io.nemcon.client.outbox.Outbox;
@@ -69,6 +70,11 @@ public interface Nemcon extends AutoCloseable {
     /** Returns the risks that have been found in this application: set-ups and code in which data can go wrong. */
     default Risks risks() {
         return Risks.NONE;
+    }
+
+    /** Returns the ledger's incidents. Those of an embedded ledger are also resolved there, while the application runs. */
+    default Incidents incidents() {
+        return Incidents.NONE;
     }
 
     /** Enlists branches in the calling thread's transaction. For resource adapters, not for applications. */

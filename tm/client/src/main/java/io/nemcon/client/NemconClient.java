@@ -6,6 +6,8 @@ import io.nemcon.client.group.EmbeddedGroup;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
+import io.nemcon.client.incident.Incidents;
+import io.nemcon.client.internal.LedgerIncidents;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.JtaConfig;
 import io.nemcon.client.jta.NemconTransactionManager;
@@ -64,6 +66,7 @@ final class NemconClient implements Nemcon {
     private final GroupRegistry services;
     private final Outboxes outboxes;
     private final RiskRegistry risks;
+    private final LedgerIncidents incidents;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private NemconClient(Host host, NemconConfig config, GroupChannel channel, Sessions sessions, RiskRegistry risks) {
@@ -97,6 +100,7 @@ final class NemconClient implements Nemcon {
         this.outboxes = new Outboxes(host, enlister);
         this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners(), risks);
         this.services = new GroupRegistry(host, config.name(), channel, sessions, config.requestTimeout());
+        this.incidents = new LedgerIncidents(host, channel, agentPort.isEmbedded(), config.requestTimeout());
         sessions.claims().measuredBy(metrics);
         metrics.opened(new State(sessions));
     }
@@ -240,6 +244,11 @@ final class NemconClient implements Nemcon {
     @Override
     public Risks risks() {
         return risks;
+    }
+
+    @Override
+    public Incidents incidents() {
+        return incidents;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.nemcon.cli.group;
 
-import io.nemcon.core.id.BranchId;
+import io.nemcon.client.internal.IncidentAdvice;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
@@ -62,9 +62,7 @@ public final class TxId {
 
     /** @throws IllegalArgumentException if there is no transaction's id in it */
     public static Gtrid parse(String pasted) {
-        String text = pasted.strip().substring(pasted.strip().indexOf(':') + 1);
-        BranchId branch = BranchId.parse(text);
-        Gtrid gtrid = branch == null ? Gtrid.parse(text) : branch.gtrid();
+        Gtrid gtrid = IncidentAdvice.parseTx(pasted);
         if (gtrid == null) {
             throw new IllegalArgumentException("'" + ForeignText.shown(pasted)
                     + "' is not a transaction id: use the 56 hexadecimal digits from 'nemcon tx list',"
