@@ -2,12 +2,14 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.redo.LeftReports;
+import io.nemcon.xa.redo.internal.CaptureStatus;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -29,12 +31,14 @@ final class MariaDbKeeping {
     /** Connections that were asked already. */
     private final Map<Connection, Boolean> asked = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private volatile boolean kept;
+    private final CaptureStatus status = new CaptureStatus();
+    private final Duration answerTimeout;
 
     MariaDbKeeping(AdapterSettings settings) {
         this.place = MariaDbUndoLog.placeOf(settings);
         this.question = "SELECT EXISTS (SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_NAME = 'nemcon_keep'"
                 + " AND ROUTINE_SCHEMA = " + (place.isEmpty() ? "DATABASE()" : literal(place)) + ")";
+        this.answerTimeout = settings.answerTimeout();
         this.reports = new LeftReports(settings.url());
     }
 
@@ -43,15 +47,26 @@ final class MariaDbKeeping {
         return "'" + name.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 
-    /** Whether the capture is installed, as the newest connection has found it. */
+    /** Whether the capture is installed. Each new connection is asked, and others every few seconds while it is not. */
     boolean isInstalled(Connection connection) throws SQLException {
-        if (asked.putIfAbsent(connection, true) == null) {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(question)) {
-                kept = row.next() && row.getBoolean(1);
-            }
+        return asked.putIfAbsent(connection, true) == null
+                ? status.refresh(() -> ask(connection))
+                : status.isInstalled(() -> ask(connection));
+    }
+
+    /** After an exception the caller gives the connection up, so its timeout is not restored then. */
+    private boolean ask(Connection connection) throws SQLException {
+        AnswerLimit limit = new AnswerLimit(connection, answerTimeout);
+        if (connection.getNetworkTimeout() == 0) { // an agent's connection has a limit of its own
+            limit.set();
         }
-        return kept;
+        boolean installed;
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(question)) {
+            installed = row.next() && row.getBoolean(1);
+        }
+        limit.lift();
+        return installed;
     }
 
     /**

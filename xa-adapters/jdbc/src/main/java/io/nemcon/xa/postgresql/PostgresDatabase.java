@@ -219,17 +219,15 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         if (!isBehindPooler()) {
             return false;
         }
-        int before = connection.getNetworkTimeout();
-        connection.setNetworkTimeout(
-                null, millis(settings.answerTimeout())); // a pooler waits for a server that is away
-        String run = PostgresTimelines.ask(connection, "select " + Pooler.RUN, 1)[0];
-        connection.setNetworkTimeout(null, before); // after an exception the connection leaves the pool
+        // A pooler waits for a server that is away. After an exception the connection leaves the pool.
+        String run = PostgresTimelines.askWithin(connection, "select " + Pooler.RUN, millis(settings.answerTimeout()));
         return !String.valueOf(run).equals(timelines.runOf(connection));
     }
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
         try {
+            boolean captured = timelines.isWorkKept(connection.connection(), millis(settings.answerTimeout()));
             PostgresSession session = session(connection.connection(), context, "");
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
@@ -253,7 +251,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                                     preparable && !unknownIdentity.isFound(),
                                     timelines.areTagsAllowed(),
                                     newestCommitOn(timeline),
-                                    timelines.isWorkKept() ? reports : null)));
+                                    captured ? reports : null)));
         } catch (SQLException e) {
             connection.discard();
             throw e;

@@ -7,6 +7,7 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.redo.LeftReports;
+import io.nemcon.xa.redo.internal.CaptureStatus;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.SharedSession;
@@ -41,7 +42,7 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
     private @Nullable String run;
 
     private boolean positionTold;
-    private @Nullable Boolean workKept;
+    private final CaptureStatus capture = new CaptureStatus();
     private long timeline = PostgresTimelines.UNKNOWN;
 
     /**
@@ -129,13 +130,11 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
         return positionTold;
     }
 
-    /** Whether changes are kept here for a redo log. Asked once. */
+    /** Whether changes are kept here for a redo log. */
     private boolean isWorkKept() throws SQLException {
-        if (workKept == null) {
-            workKept = isTrue(
-                    "select exists (select from pg_namespace where nspname = 'nemcon' and has_schema_privilege(oid, 'usage'))");
-        }
-        return workKept;
+        return capture.isInstalled(
+                () -> isTrue(
+                        "select exists (select from pg_namespace where nspname = 'nemcon' and has_schema_privilege(oid, 'usage'))"));
     }
 
     /** See {@link LeftReports#isAwaitingRedoCopy}. */

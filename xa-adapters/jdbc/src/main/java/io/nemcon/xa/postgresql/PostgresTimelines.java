@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.handle.ConnectionMap;
+import io.nemcon.xa.redo.internal.CaptureStatus;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,7 +45,7 @@ final class PostgresTimelines {
     /** Null until they were tried. */
     private volatile @Nullable LogFunctions logFunctions;
 
-    private volatile boolean kept;
+    private final CaptureStatus capture = new CaptureStatus();
 
     private volatile boolean tagsAllowed;
 
@@ -60,9 +61,23 @@ final class PostgresTimelines {
         return tagsAllowed;
     }
 
-    /** Whether changes are kept for a redo log, as the newest connection found it. */
-    boolean isWorkKept() {
-        return kept;
+    /**
+     * Whether changes are kept for a redo log. Each new connection is asked, and others every few seconds while they
+     * are not.
+     *
+     * @param pooled a connection without a transaction, which has to leave the pool after an exception
+     */
+    boolean isWorkKept(Connection pooled, int timeoutMs) throws SQLException {
+        return capture.isInstalled(() -> "t".equals(askWithin(pooled, "select " + KEPT, timeoutMs)));
+    }
+
+    /** Like {@link #ask} for one value, with a time limit that stays on the connection after an exception. */
+    static @Nullable String askWithin(Connection pooled, String question, int timeoutMs) throws SQLException {
+        int before = pooled.getNetworkTimeout();
+        pooled.setNetworkTimeout(null, timeoutMs);
+        String answer = ask(pooled, question, 1)[0];
+        pooled.setNetworkTimeout(null, before);
+        return answer;
     }
 
     /** Identifies the run of the server by its start time: a server that was set back was also restarted. */
@@ -79,6 +94,7 @@ final class PostgresTimelines {
     }
 
     private String incarnationOf(Connection pooled, LogFunctions log) throws SQLException {
+        long askedNanos = System.nanoTime();
         String[] answer = ask(
                 pooled,
                 "select " + INCARNATION + ", " + (log.timeline ? TIMELINE : "null") + ", " + KEPT + ", "
@@ -88,7 +104,7 @@ final class PostgresTimelines {
         positionsAllowed = log.positions && "t".equals(answer[6]);
         noteRun(pooled, answer[4], answer[5]);
         tagsAllowed = "t".equals(answer[3]);
-        kept = "t".equals(answer[2]);
+        capture.remember("t".equals(answer[2]), askedNanos);
         if (log.timeline) {
             byConnection.put(pooled.unwrap(Connection.class), parse(answer[1]));
         }

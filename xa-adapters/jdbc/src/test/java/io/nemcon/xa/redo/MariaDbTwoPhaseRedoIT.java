@@ -42,6 +42,11 @@ class MariaDbTwoPhaseRedoIT extends MariaDbRedoAfterRestoreIT {
     }
 
     @Test
+    void runningApplicationBeginsToCaptureWithinSeconds() throws Exception {
+        assertCapturesAfterLateInstallation();
+    }
+
+    @Test
     void redoLogCapturesOnePhaseCommitButNotRollback() throws Exception {
         withdrawTen(open("orders"));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);

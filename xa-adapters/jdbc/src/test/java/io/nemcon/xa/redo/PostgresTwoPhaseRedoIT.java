@@ -34,6 +34,11 @@ class PostgresTwoPhaseRedoIT extends PostgresRedoAfterRestoreIT {
     }
 
     @Test
+    void runningApplicationBeginsToCaptureWithinSeconds() throws Exception {
+        assertCapturesAfterLateInstallation();
+    }
+
+    @Test
     void redoLogCapturesOnePhaseCommitButNotRollback() throws Exception {
         withdrawTen(open("orders"));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);

@@ -2,6 +2,7 @@ package io.nemcon.xa.redo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.Shipping;
 import io.nemcon.client.branch.Branch;
@@ -104,6 +105,24 @@ abstract class RedoAfterRestoreConformance extends TestBank {
                 }
             }
         }
+    }
+
+    /** Checks that a data source begins to capture changes on the one connection that it already has. */
+    void assertCapturesAfterLateInstallation() throws Exception {
+        redoShipping.close();
+        createEmptyDatabase();
+        executeAsDba(ACCOUNT_SETUP_STATEMENTS.toArray(String[]::new));
+        NemconDataSource running = open(builder("orders").maximumPoolSize(1));
+        commitStatements(running, List.of(WITHDRAW_TEN));
+
+        installCaptureTriggers();
+        startShipping();
+
+        await().atMost(Duration.ofSeconds(30)).pollInSameThread().untilAsserted(() -> {
+            BranchId branch =
+                    commitStatements(running, List.of("update account set balance = balance + 1 where id = 1"));
+            assertThat(shipToRedoLog()).contains(branch);
+        });
     }
 
     private void startShipping() {
