@@ -20,6 +20,10 @@ module io.nemcon.xa {
     exports io.nemcon.xa.undo;
     exports io.nemcon.xa.undo.install;
 
+    // The starter watches the connections of data sources that are not enlisted.
+    exports io.nemcon.xa.handle to
+            io.nemcon.spring.boot;
+
     // Drivers make their sockets by the factory's name.
     exports io.nemcon.xa.socket to
             mysql.connector.j,

@@ -11,6 +11,8 @@ import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.failover.CounterSteps;
+import io.nemcon.xa.handle.WatchedConnections;
+import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.ConnectionPool;
@@ -53,6 +55,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final Intactness intactness;
     private final ServerTimeouts timeouts;
     private final boolean transactionRequired;
+    private final WatchedConnections watched;
 
     private final Enlister.BranchFactory branches = new Enlister.BranchFactory() {
         @Override
@@ -86,6 +89,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         this.intactness = intactness;
         this.timeouts = timeouts;
         this.transactionRequired = transactionRequired;
+        this.watched = new WatchedConnections(name, enlister, pool instanceof ApplicationPool ? pool.dataSource() : null);
     }
 
     /**
@@ -140,7 +144,10 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                     "25000");
         }
         if (branch == null) {
-            return alone(OwnStatements.isConnecting());
+            boolean forNemcon = OwnStatements.isConnecting();
+            Connection connection = alone(forNemcon);
+            // An enlister that gives no branch in a transaction keeps the caller, an id generator, out on purpose.
+            return forNemcon || enlister.inTransaction() ? connection : watched.watch(connection);
         }
         if (branch instanceof WorkBranch work) {
             return work.newHandle();
@@ -326,6 +333,9 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (type == ResourceName.class) { // The outbox asks for the name through the application's wrappers.
             return type.cast(name);
+        }
+        if (type == WatchedConnections.class) {
+            return type.cast(watched);
         }
         return type.isInstance(this) ? type.cast(this) : pool.dataSource().unwrap(type);
     }

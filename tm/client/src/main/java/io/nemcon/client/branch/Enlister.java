@@ -29,6 +29,14 @@ public interface Enlister {
     boolean inTransaction();
 
     /**
+     * Called before each write through a connection or session that is part of no transaction. Cheap.
+     *
+     * @throws SQLException if the write is a risk that is refused. A transaction of the calling thread can then only
+     *     roll back
+     */
+    default void beforeUnenlistedWrite(String resource) throws SQLException {}
+
+    /**
      * Whether last resource commit is enabled, so that one branch that cannot be prepared may share a transaction with
      * others.
      */

@@ -534,6 +534,11 @@ public class NemconTransaction implements Transaction {
         return lifecycle.result() != null;
     }
 
+    /** Marks the transaction for rollback, because the caller may swallow the refusal. */
+    void onRefusedWrite(SQLException refusal) {
+        context.setRollbackOnly("a write was refused", refusal);
+    }
+
     boolean isRollingBack() {
         return lifecycle.isRollingBack();
     }

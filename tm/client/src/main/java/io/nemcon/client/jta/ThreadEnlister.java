@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.session.Deciders;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
@@ -26,6 +27,25 @@ record ThreadEnlister(
     @Override
     public boolean inTransaction() {
         return threadTransactions.current() != null;
+    }
+
+    @Override
+    public void beforeUnenlistedWrite(String resource) throws SQLException {
+        NemconTransaction current = threadTransactions.current();
+        if (current == null || current.isCompleted()) {
+            risks.writes().beforeWriteOutsideTransaction(resource);
+            return;
+        }
+        try {
+            risks.checkStatement(
+                    RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                    resource,
+                    "The connection was taken before the transaction began, or its data source is not enlisted");
+            risks.writes().beforeWriteOutsideTransaction(resource);
+        } catch (SQLException refused) {
+            current.onRefusedWrite(refused);
+            throw refused;
+        }
     }
 
     @Override

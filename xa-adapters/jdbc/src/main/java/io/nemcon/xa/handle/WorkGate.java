@@ -420,6 +420,7 @@ public final class WorkGate {
             throw refusal;
         }
         requireIsolation(text);
+        beforeChange(text);
         classify(text);
         Object result;
         try {
@@ -434,6 +435,13 @@ public final class WorkGate {
             throw ended(ended, null);
         }
         return result;
+    }
+
+    /** Checks the risks of work that changes rows. Work without SQL is that of an updatable result set. */
+    void beforeChange(SqlText text) throws SQLException {
+        if (!text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()))) {
+            context.beforeChange();
+        }
     }
 
     private void requireIsolation(SqlText text) throws SQLException {

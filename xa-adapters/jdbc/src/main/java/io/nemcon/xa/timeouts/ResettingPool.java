@@ -2,6 +2,7 @@ package io.nemcon.xa.timeouts;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.handle.WatchedConnections;
 import io.nemcon.xa.spi.Connecting;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +21,11 @@ public class ResettingPool extends HikariDataSource implements Connecting.Openin
     @Override
     public Connection open() throws SQLException {
         return super.getConnection();
+    }
+
+    @Override
+    public void evictConnection(Connection connection) {
+        super.evictConnection(WatchedConnections.unwatched(connection));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.handle.WatchedConnections;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
@@ -44,7 +45,8 @@ final class DataSourceProxies {
     private DataSourceProxies() {}
 
     /** Returns a proxy whose connections are those of the database, and which unwraps to it. */
-    static DataSource of(DataSource original, NemconDataSource database) {
+    static DataSource of(DataSource original, NemconDataSource database) throws SQLException {
+        database.unwrap(WatchedConnections.class).evictionsAreUnwrapped();
         return create(original, database, call -> {
             Object[] login = call.getArguments();
             return login.length == 2
@@ -73,6 +75,7 @@ final class DataSourceProxies {
     private static DataSource create(DataSource original, Object owner, MethodInterceptor connect) {
         MethodInterceptor calls = call -> switch (call.getMethod().getName()) {
             case "isWrapperFor" -> call.getArguments()[0] == owner.getClass() ? Boolean.TRUE : call.proceed();
+            case "evictConnection", "discardConnection" -> evict(call);
             case "unwrap" -> call.getArguments()[0] == owner.getClass() ? owner : unwrap(call);
             default ->
                 CONNECTING.contains(call.getMethod().getName())
@@ -114,6 +117,15 @@ final class DataSourceProxies {
         String name = Set.of("recycle", "syncClose").contains(method.getName()) ? "close" : method.getName();
         Class<?> declaring = name.equals("toString") ? Object.class : Connection.class;
         return Optional.ofNullable(ClassUtils.getMethodIfAvailable(declaring, name, method.getParameterTypes()));
+    }
+
+    /** A pool knows only its own connections. */
+    private static @Nullable Object evict(MethodInvocation call) throws Throwable {
+        Object[] arguments = call.getArguments();
+        if (arguments.length > 0 && arguments[0] instanceof Connection connection) {
+            arguments[0] = WatchedConnections.unwatched(connection);
+        }
+        return call.proceed();
     }
 
     private static @Nullable Object unwrap(MethodInvocation call) throws Throwable {

@@ -54,6 +54,11 @@ record IdGenerators(Enlister transactions) implements Enlister {
     }
 
     @Override
+    public void beforeUnenlistedWrite(String resource) throws SQLException {
+        transactions.beforeUnenlistedWrite(resource);
+    }
+
+    @Override
     public boolean databasesDecide() {
         return transactions.databasesDecide();
     }

@@ -1,0 +1,184 @@
+package io.nemcon.xa.handle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.xa.NemconDataSource;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.TransactionManager;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.h2.jdbc.JdbcConnection;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The risks of writes that are the same in every database. */
+class WriteRisksTest {
+
+    private static final String INSERT = "insert into item values (1)";
+
+    @TempDir
+    private Path folder;
+
+    private Nemcon nemcon;
+    private TransactionManager transactions;
+    private NemconDataSource source;
+
+    private void start(RiskPolicy policy) throws SQLException {
+        nemcon = Nemcon.open(NemconConfig.inMemory().risks(policy).acceptedRisks("in-memory-ledger"));
+        transactions = nemcon.transactionManager();
+        source = NemconDataSource.builder(nemcon, "shop")
+                .url("jdbc:h2:" + folder.resolve("shop"))
+                .user("sa")
+                .password("")
+                .examine(false)
+                .build();
+        execute("create table item (id int primary key)");
+    }
+
+    @AfterEach
+    void stop() {
+        source.close();
+        nemcon.close();
+    }
+
+    @Test
+    void aWriteThroughAConnectionFromBeforeTheTransactionIsReported() throws Exception {
+        start(RiskPolicy.WARN);
+        try (Connection early = source.getConnection();
+                PreparedStatement insert = early.prepareStatement(INSERT)) {
+            transactions.begin();
+            early.createStatement().executeQuery("select * from item for update");
+            assertThat(risks()).isEmpty();
+            insert.execute();
+            transactions.rollback();
+        }
+        assertThat(risks()).containsExactly(RiskKind.CONNECTION_OUTSIDE_TRANSACTION.id() + ":shop");
+        assertThat(rows()).isOne();
+    }
+
+    @Test
+    void everyWayToWriteThroughSuchAConnectionIsRefused() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (Connection early = source.getConnection()) {
+            transactions.begin();
+            assertEveryWriteIsRefused(early);
+            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        }
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void aSuspectedThreadCanReadButNotWriteWithoutATransaction() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (WriteChecks.Scope scope = suspect();
+                Connection connection = source.getConnection()) {
+            assertEveryWriteIsRefused(connection);
+            assertThat(rows()).isZero();
+        }
+    }
+
+    @Test
+    void aSuspectedThreadCanReadButNotWriteInATransaction() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        try (WriteChecks.Scope scope = suspect()) {
+            execute("select * from item for update");
+            assertRefused(() -> execute(INSERT));
+        }
+        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void ordinaryWritesAndNemconsOwnAreNoRisk() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (Connection early = source.getConnection();
+                Connection own = OwnStatements.connect(source)) {
+            transactions.begin();
+            execute(INSERT);
+            own.createStatement().execute("insert into item values (2)");
+            transactions.commit();
+            early.createStatement().execute("insert into item values (3)");
+        }
+        assertThat(rows()).isEqualTo(3);
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aWatchedConnectionBehavesLikeThePoolsOwn() throws Exception {
+        start(RiskPolicy.WARN);
+        Connection connection = source.getConnection();
+        assertThat(connection.unwrap(JdbcConnection.class)).isNotNull();
+        assertThat(connection.unwrap(Connection.class))
+                .isSameAs(WatchedConnections.unwatched(connection).unwrap(Connection.class));
+        assertThat(connection.createStatement().getConnection()).isSameAs(connection);
+        assertThat(connection.getMetaData().getConnection()).isSameAs(connection);
+        assertThat(List.of(connection).indexOf(connection)).isZero();
+
+        source.unwrap(HikariDataSource.class).evictConnection(connection);
+
+        assertThat(source.unwrap(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
+                .isZero();
+    }
+
+    private WriteChecks.Scope suspect() {
+        return RiskRegistry.of(nemcon.risks()).writes().suspect(RiskKind.SELF_INVOCATION, "Shop.buy", "Found");
+    }
+
+    private static void assertEveryWriteIsRefused(Connection connection) throws SQLException {
+        Statement statement = connection.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
+        assertRefused(() -> statement.executeUpdate(INSERT));
+        assertRefused(connection.prepareStatement(INSERT)::execute);
+        statement.addBatch(INSERT);
+        assertRefused(statement::executeBatch);
+        ResultSet rows = statement.executeQuery("select * from item");
+        rows.moveToInsertRow();
+        rows.updateInt(1, 1);
+        assertRefused(rows::insertRow);
+    }
+
+    private static void assertRefused(ThrowingCallable write) {
+        assertThatThrownBy(write).isInstanceOf(SQLException.class).hasCauseInstanceOf(RiskRefusedException.class);
+    }
+
+    /** H2's own settings are the concern of other tests. */
+    private List<String> risks() {
+        return nemcon.risks().list().stream()
+                .filter(risk -> risk.needsAttention() && !risk.kind().needsCrash())
+                .map(Risk::key)
+                .toList();
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private int rows() throws SQLException {
+        try (Connection connection = source.getConnection();
+                ResultSet count = connection.createStatement().executeQuery("select count(*) from item")) {
+            count.next();
+            return count.getInt(1);
+        }
+    }
+}
