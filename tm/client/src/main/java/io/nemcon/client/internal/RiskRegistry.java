@@ -131,6 +131,19 @@ public final class RiskRegistry implements Risks {
         }
     }
 
+    /**
+     * Stops a start during which risks were only {@linkplain #report reported}, so that all of them are logged.
+     *
+     * @throws RiskRefusedException for the first one that is refused
+     */
+    public void requireNoneRefused() {
+        for (Risk risk : list()) {
+            if (risk.status() == Status.REFUSED) {
+                throw new RiskRefusedException(risk);
+            }
+        }
+    }
+
     /** Records that a check could not run. That stops nothing, and does not replace a risk that was found. */
     public void notChecked(RiskKind kind, String subject, String reason) {
         boolean isAccepted = statusOf(kind, subject) == Status.ACCEPTED;

@@ -14,6 +14,12 @@ public final class WriteChecks {
         void beforeWrite(String resource) throws SQLException;
     }
 
+    /** Looks at the calling thread's transaction, which this process has begun, before a write in it. */
+    public interface InTransaction {
+        /** @throws SQLException if it has found a risk that is refused */
+        void beforeWrite() throws SQLException;
+    }
+
     /** Ends what {@link #suspect} began. The same thread closes it. */
     public interface Scope extends AutoCloseable {
         @Override
@@ -25,6 +31,7 @@ public final class WriteChecks {
     private final RiskRegistry risks;
     private final ThreadLocal<@Nullable Suspicion> suspicion = new ThreadLocal<>();
     private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
+    private final List<InTransaction> checksInTransaction = new CopyOnWriteArrayList<>();
 
     WriteChecks(RiskRegistry risks) {
         this.risks = risks;
@@ -48,8 +55,20 @@ public final class WriteChecks {
         checks.add(check);
     }
 
+    /** Adds a check of writes in transactions that this process has begun. */
+    public void addInTransaction(InTransaction check) {
+        checksInTransaction.add(check);
+    }
+
     /** Called before a write in a transaction that this process has begun. Cheap. */
     public void beforeWriteInOwnTransaction() throws SQLException {
+        checkSuspicion();
+        for (InTransaction check : checksInTransaction) {
+            check.beforeWrite();
+        }
+    }
+
+    private void checkSuspicion() throws SQLException {
         Suspicion current = suspicion.get();
         if (current != null) {
             risks.checkStatement(current.kind(), current.subject(), current.detail());
@@ -58,7 +77,7 @@ public final class WriteChecks {
 
     /** Called before a write or a message that no transaction of Nemcon covers. */
     public void beforeWriteOutsideTransaction(String resource) throws SQLException {
-        beforeWriteInOwnTransaction();
+        checkSuspicion();
         for (OutsideTransaction check : checks) {
             check.beforeWrite(resource);
         }

@@ -12,7 +12,7 @@ public enum RiskKind {
     OWN_TRANSACTION_MANAGERS(
             "The application has transaction managers of its own, which commit their databases one after the "
                     + "other, so that a failure in between leaves half of the work.",
-            "Delete those beans, so that `@Transactional` uses Nemcon's manager."),
+            "Set `nemcon.transaction-managers=join`, or delete those beans."),
     /** {@code dynamic-datasource-transaction} */
     DYNAMIC_DATASOURCE_TRANSACTION(
             "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",
@@ -30,7 +30,7 @@ public enum RiskKind {
     /** {@code ambiguous-primary-database} */
     AMBIGUOUS_PRIMARY_DATABASE(
             "The primary database was guessed, so that code which names no data source may use the wrong one.",
-            "Name it in `nemcon.primary`."),
+            "Set `primary=true` for one database."),
     /** {@code local-mode-fallback} */
     LOCAL_MODE_FALLBACK(
             "A database takes part in local mode although nobody chose that, so that its work is atomic only with"
@@ -44,7 +44,7 @@ public enum RiskKind {
     /** {@code custom-jpa-dialect} */
     CUSTOM_JPA_DIALECT(
             "A custom JPA dialect begins transactions in its own way, which Nemcon's manager does not run.",
-            "Use the JPA provider's standard dialect."),
+            "Move that code out of the dialect's `beginTransaction`."),
     /** {@code self-invocation} */
     SELF_INVOCATION(
             "A `@Transactional` method was called without Spring's proxy, so that it has no transaction and each "
@@ -111,7 +111,7 @@ public enum RiskKind {
     SHARED_EMBEDDED_LEDGER(
             "Several embedded ledgers use one database, so that their locks do not exclude each other and none "
                     + "can finish another's transactions after a crash.",
-            "Connect all instances to one group with `nemcon.endpoints`."),
+            "Connect all instances to one group with `nemcon.group`."),
     /** {@code in-memory-ledger} */
     IN_MEMORY_LEDGER(
             "The ledger is in memory, so that a crash during a commit leaves prepared branches whose outcome "

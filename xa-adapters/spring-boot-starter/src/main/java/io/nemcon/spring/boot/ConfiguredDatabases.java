@@ -5,6 +5,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
@@ -22,8 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -31,8 +32,6 @@ import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredDatabases.class);
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
 
@@ -207,22 +206,23 @@ final class ConfiguredDatabases {
                 own -> PoolLogin.copyLimits(pool, own),
                 builder(resource, prefix).borrowFrom(pool));
         if (!asked) {
-            warnOfLocalMode(resource, prefix, why);
+            checkLocalMode(resource, prefix, why);
         }
         return database;
     }
 
-    private static void warnOfLocalMode(String resource, String prefix, String why) {
-        LOG.warn(
-                "The data source of resource {} does not use two-phase commit: {}. It takes part in local mode, so a transaction"
-                        + " that uses it together with another such data source fails. If it is a read replica,"
-                        + " set {}.enlist=false. Otherwise remove the cause, or set {}.mode=local to accept this."
-                        + " A database without an adapter can prepare if {}.xa-data-source names its driver's XADataSource.",
-                resource,
-                why,
-                prefix,
-                prefix,
-                prefix);
+    private void checkLocalMode(String resource, String prefix, String why) {
+        RiskRegistry.of(nemcon.risks())
+                .check(
+                        RiskKind.LOCAL_MODE_FALLBACK,
+                        resource,
+                        "The data source of resource " + resource + " does not use two-phase commit: " + why
+                                + ". It takes part in local mode, so a transaction"
+                                + " that uses it together with another such data source fails. If it is a read replica, set "
+                                + prefix + ".enlist=false. Otherwise remove the cause, or set " + prefix
+                                + ".mode=local to accept this."
+                                + " A database without an adapter can prepare if " + prefix
+                                + ".xa-data-source names its driver's XADataSource");
     }
 
     /** Opens a database that pools the connections of a data source of the application. */
@@ -269,7 +269,7 @@ final class ConfiguredDatabases {
             builder.url(url);
         }
         Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
-        builder.preferTwoPhase(why -> warnOfLocalMode(resource, prefix, why));
+        builder.preferTwoPhase(why -> checkLocalMode(resource, prefix, why));
         builder.onlyResource(isOnlyResource(resource))
                 .verifyTimeout(wanted.getVerifyTimeout())
                 .answerTimeout(wanted.getAnswerTimeout())
@@ -311,7 +311,8 @@ final class ConfiguredDatabases {
         try {
             return closedLast.add(builder.build());
         } catch (SQLException | IllegalStateException | IllegalArgumentException refused) {
-            throw new DatabaseRefusedException(resource, prefix, refused);
+            RiskRefusedException risk = RiskRegistry.refusalIn(refused);
+            throw risk != null ? risk : new DatabaseRefusedException(resource, prefix, refused);
         }
     }
 }

@@ -134,7 +134,8 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
         List<String> enlisted = names.stream().filter(this::isEnlisted).toList();
         return own.isPresent() || enlisted.isEmpty()
                 ? declared.orElse(null)
-                : declared.orElseGet(() -> choice.firstOf(enlisted));
+                : declared.orElseGet(() -> choice.firstOf(
+                        enlisted, guess -> beans.registerSingleton("nemconPrimaryDatabaseGuess", guess)));
     }
 
     private @Nullable ApplicationArguments arguments() {

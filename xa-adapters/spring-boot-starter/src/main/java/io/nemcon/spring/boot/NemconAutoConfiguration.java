@@ -8,6 +8,8 @@ import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
+import io.nemcon.spring.boot.risk.CheckedExceptions;
+import io.nemcon.spring.boot.risk.TransactionalMethods;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
@@ -108,9 +110,35 @@ public class NemconAutoConfiguration {
             LedgerFolders folders,
             ClosedLast closedLast) {
         String application = environment.getProperty("spring.application.name", "application");
-        return Nemcon.open(properties
-                .config(application, folders::take)
-                .metrics(Measured.by(sinks.orderedStream().toList())));
+        try {
+            return Nemcon.open(properties
+                    .config(application, folders::take)
+                    .metrics(Measured.by(sinks.orderedStream().toList())));
+        } catch (RuntimeException failed) {
+            UnknownProperties.find(environment).values().forEach(LOG::warn); // A typing error may be the cause.
+            throw failed;
+        }
+    }
+
+    @Bean
+    static StartupSummary nemconStartupSummary(BeanFactory beans) {
+        return new StartupSummary(beans);
+    }
+
+    @Bean
+    ConfigurationRisks nemconConfigurationRisks(
+            Nemcon nemcon, NemconProperties properties, Environment environment, ListableBeanFactory beans) {
+        return new ConfigurationRisks(nemcon, properties, environment, beans);
+    }
+
+    @Bean
+    TransactionalMethods nemconTransactionalMethods(Nemcon nemcon) {
+        return new TransactionalMethods(nemcon);
+    }
+
+    @Bean
+    static CheckedExceptions nemconCheckedExceptions(ObjectProvider<TransactionalMethods> methods) {
+        return new CheckedExceptions(methods);
     }
 
     @Bean
@@ -119,7 +147,7 @@ public class NemconAutoConfiguration {
     }
 
     @Bean(name = DATABASES)
-    @DependsOn("nemconAbandonedLedgers")
+    @DependsOn({"nemconConfigurationRisks", "nemconTransactionalMethods", "nemconAbandonedLedgers"})
     ConfiguredDatabases nemconDatabases(
             Nemcon nemcon,
             Environment environment,
@@ -157,11 +185,6 @@ public class NemconAutoConfiguration {
     @Bean
     static BeanFactoryPostProcessor nemconDataSourceInjection() {
         return OwnDataSources::offerBootsPoolIn;
-    }
-
-    @Bean
-    static BeanFactoryPostProcessor nemconUnknownProperties(Environment environment) {
-        return beans -> UnknownProperties.report(environment);
     }
 
     /** Spring would otherwise warn of each of these beans if a post-processor of the application needs a data source. */

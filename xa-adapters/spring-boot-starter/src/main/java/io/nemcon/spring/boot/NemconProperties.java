@@ -1,13 +1,13 @@
 package io.nemcon.spring.boot;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.risk.RiskPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;

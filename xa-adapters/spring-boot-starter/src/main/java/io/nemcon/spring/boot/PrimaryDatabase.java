@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -27,7 +26,8 @@ import org.springframework.core.env.Environment;
  */
 record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments arguments) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PrimaryDatabase.class);
+    /** Tells that the primary database was chosen without a clear order. */
+    record Guess(String detail) {}
 
     /**
      * Returns the database whose property {@code primary} is true.
@@ -48,7 +48,7 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
     }
 
     /** @param names in the order of {@link PropertyNames#below}, and at least one */
-    String firstOf(List<String> names) {
+    String firstOf(List<String> names, Consumer<Guess> onGuess) {
         ConfigurationPropertySource source = lowestSourceOf(names.get(0));
         if (source == null) {
             return names.get(0); // it has no properties, which is refused when it is opened
@@ -64,19 +64,13 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
                 ? rivals.stream().min(Comparator.comparingLong(this::position)).orElseThrow()
                 : names.get(0);
         if (!ordered) {
-            LOG.warn(
-                    "the databases {} are configured in no particular order, so '{}' is the primary one by chance; JPA"
-                            + " and each DataSource without a qualifier use it. Set {}=true, or that of another one",
-                    rivals,
-                    first,
-                    propertyOf(first));
+            onGuess.accept(new Guess("the databases " + rivals + " are configured in no particular order, so '" + first
+                    + "' is the primary one by chance; JPA and each DataSource without a qualifier use it. Set "
+                    + propertyOf(first) + "=true, or that of another one"));
         } else if (!first.equals(names.get(0))) {
-            LOG.warn(
-                    "'{}' is the primary database, because its argument comes first; older Nemcon versions chose"
-                            + " '{}'. Set {}=true to confirm this, or set primary=true for another database",
-                    first,
-                    names.get(0),
-                    propertyOf(first));
+            onGuess.accept(new Guess("'" + first + "' is the primary database, because its argument comes first; older"
+                    + " Nemcon versions chose '" + names.get(0) + "'. Set " + propertyOf(first)
+                    + "=true to confirm this, or set primary=true for another database"));
         }
         return first;
     }

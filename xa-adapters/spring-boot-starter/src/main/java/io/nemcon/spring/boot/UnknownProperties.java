@@ -10,12 +10,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -31,7 +30,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Warns of properties below {@code nemcon} that have no effect, and names the nearest one that has. */
+/** Finds properties below {@code nemcon} that have no effect, and names the nearest one that has. */
 final class UnknownProperties {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
@@ -58,19 +57,17 @@ final class UnknownProperties {
 
     private UnknownProperties() {}
 
-    static void report(Environment environment) {
-        find(environment).forEach(LOG::warn);
-    }
-
-    /** Returns a message for each unknown property. */
-    static Set<String> find(Environment environment) {
+    /** Returns a message for each unknown property, by its name. */
+    static Map<String, String> find(Environment environment) {
         List<Known> general = readMetadata();
-        Set<String> messages = new LinkedHashSet<>();
+        Map<String, String> messages = new LinkedHashMap<>();
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (!general.isEmpty() && source instanceof IterableConfigurationPropertySource properties) {
                 properties.stream().filter(ROOT::isAncestorOf).forEach(given -> check(given, source, general)
-                        .ifPresent(nearest -> messages.add("the property " + given
-                                + " is unknown and has no effect; the nearest known one is " + nearest)));
+                        .ifPresent(nearest -> messages.put(
+                                given.toString(),
+                                "the property " + given + " is unknown and has no effect; the nearest known one is "
+                                        + nearest)));
             }
         }
         return messages;

@@ -25,7 +25,7 @@ class UnknownPropertiesTest {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("file", Map.of(name, "1")));
         ConfigurationPropertySources.attach(environment);
-        return UnknownProperties.find(environment);
+        return Set.copyOf(UnknownProperties.find(environment).values());
     }
 
     private static Set<String> ofVariable(String name) {
@@ -35,7 +35,7 @@ class UnknownPropertiesTest {
                 .getPropertySources()
                 .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, "1")));
         ConfigurationPropertySources.attach(environment);
-        return UnknownProperties.find(environment);
+        return Set.copyOf(UnknownProperties.find(environment).values());
     }
 
     @ParameterizedTest

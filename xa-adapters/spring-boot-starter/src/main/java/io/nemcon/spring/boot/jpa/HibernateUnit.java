@@ -1,6 +1,8 @@
 package io.nemcon.spring.boot.jpa;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.BoundResource;
 import io.nemcon.xa.hibernate.NemconJtaPlatform;
@@ -14,8 +16,6 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.resource.transaction.spi.TransactionCoordinatorBuilder;
 import org.hibernate.service.spi.ServiceContributor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -27,8 +27,6 @@ import org.springframework.util.function.SingletonSupplier;
  * sources, because any of those may name other connections than the unit's data source. Thread-safe.
  */
 public final class HibernateUnit implements SharedConnections.TenantUnit {
-
-    private static final Logger LOG = LoggerFactory.getLogger(HibernateUnit.class);
 
     /** The setting by which {@link Contributor} finds the unit. */
     private static final String SELF = HibernateUnit.class.getName();
@@ -131,16 +129,18 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
     }
 
     /** Called when the unit is open. Hibernate may also find a provider among the beans. */
-    void warnOfUncheckedTenants() {
+    void reportUncheckedTenants() {
         if (tenants == null
                 && !excluded
                 && bean.getNativeEntityManagerFactory() instanceof SessionFactoryImplementor sessions
                 && sessions.getServiceRegistry().getService(MultiTenantConnectionProvider.class) != null) {
-            LOG.warn(
-                    "Nemcon cannot check that the tenants' connections of the persistence unit '{}' take part in"
-                            + " transactions. Give the unit its provider in the property {}",
-                    name,
-                    TENANTS);
+            RiskRegistry.of(nemcon.risks())
+                    .notChecked(
+                            RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                            name,
+                            "Nemcon cannot check that the tenants' connections of the persistence unit '" + name
+                                    + "' take part in" + " transactions. Give the unit its provider in the property "
+                                    + TENANTS);
         }
     }
 

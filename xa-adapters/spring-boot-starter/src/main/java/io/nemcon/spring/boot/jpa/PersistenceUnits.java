@@ -1,6 +1,8 @@
 package io.nemcon.spring.boot.jpa;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
 import io.nemcon.xa.NemconDataSource;
@@ -70,7 +72,7 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
             if (HAS_HIBERNATE) {
                 HibernateUnit hibernate = new HibernateUnit(name, unit, beans, enlistments);
                 hibernate.configure();
-                checksWhenOpen.add(hibernate::warnOfUncheckedTenants);
+                checksWhenOpen.add(hibernate::reportUncheckedTenants);
             }
         } else if (source != null && givesAutoCommitConnections(source)) {
             // Hibernate would not begin the transactions of a local manager.
@@ -106,7 +108,7 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                     "The persistence unit '" + name + "' cannot write in transactions. " + refused.getMessage();
             LOG.warn(refusal);
             Nemcon nemcon = beans.getBean(Nemcon.class);
-            WriteGuard guard = new WriteGuard(name);
+            WriteGuard guard = new WriteGuard(name, nemcon.risks());
             return new DelegatingDataSource(source) {
                 @Override
                 public Connection getConnection() throws SQLException {
@@ -133,12 +135,13 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                     "Give it a DataSource bean and jta(true), and remove transaction-type=\"RESOURCE_LOCAL\" from"
                             + " its persistence.xml.");
         }
-        CustomDialects.skippedCode(unit.getJpaDialect())
-                .ifPresent(skipped -> LOG.warn(
-                        "The persistence unit '{}' behaves differently with Nemcon, because {}. {}",
+        CustomDialects.skippedCode(unit.getJpaDialect()).ifPresent(skipped -> RiskRegistry.of(
+                        beans.getBean(Nemcon.class).risks())
+                .report(
+                        RiskKind.CUSTOM_JPA_DIALECT,
                         name,
-                        skipped,
-                        CustomDialects.REMEDY));
+                        "the persistence unit '" + name + "' behaves differently with Nemcon, because " + skipped + ". "
+                                + CustomDialects.REMEDY));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         if (String.valueOf(unit.getPersistenceProvider()).startsWith("org.eclipse.persistence.")) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));

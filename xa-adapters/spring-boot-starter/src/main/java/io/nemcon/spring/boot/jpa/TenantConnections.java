@@ -73,7 +73,7 @@ final class TenantConnections implements InvocationHandler {
         this.nemcon = nemcon;
         this.enlistments = enlistments;
         this.excluded = enlistments.isExcluded(unit);
-        this.guard = new WriteGuard(unit);
+        this.guard = new WriteGuard(unit, nemcon.risks());
         this.selectDataSource = findSelector(provider.getClass());
     }
 

@@ -1,5 +1,8 @@
 package io.nemcon.spring.boot.jpa;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.xa.spi.BranchHandle;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -8,7 +11,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.sql.Statement;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,9 +39,10 @@ final class WriteGuard {
     private static final String READ_ONLY = "25006";
 
     private final String unit;
-    private final AtomicBoolean warned = new AtomicBoolean();
+    private final RiskRegistry risks;
 
-    WriteGuard(String unit) {
+    WriteGuard(String unit, Risks risks) {
+        this.risks = RiskRegistry.of(risks);
         this.unit = unit;
     }
 
@@ -77,12 +80,13 @@ final class WriteGuard {
         if (!isQuery) {
             throw new SQLNonTransientException(guarded.refusal(), "25000");
         }
-        if (!guarded.transaction().begin() && !warned.getAndSet(true)) {
-            LOG.warn(
-                    "The database of the persistence unit '{}' has no read-only transactions, so a query that writes"
-                            + " through a function would commit by itself. {}",
+        if (!guarded.transaction().begin()) {
+            risks.notChecked(
+                    RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
                     unit,
-                    guarded.refusal());
+                    "the database of the persistence unit '" + unit
+                            + "' has no read-only transactions, so a query that writes"
+                            + " through a function would commit by itself. " + guarded.refusal());
         }
     }
 

@@ -50,7 +50,18 @@ public final class RouteTargets {
             String key,
             DataSource enlisted,
             boolean takesPart,
-            @Nullable List<?> place) {}
+            @Nullable List<?> place,
+            Replication replication) {
+        /** The first element of a place is the URL without its options, which ends with the database's name. */
+        boolean isOnServerOf(Target other) {
+            return place != null && other.place != null && serverOf(place).equals(serverOf(other.place));
+        }
+
+        private static String serverOf(List<?> place) {
+            String url = String.valueOf(place.get(0));
+            return url.substring(0, url.lastIndexOf('/') + 1);
+        }
+    }
 
     private final Router router;
     private final Enlister enlister;
@@ -140,7 +151,7 @@ public final class RouteTargets {
         boolean takesPart = enlister.takesPart(plain);
         DataSource enlisted = router.decorate(source, plain);
         if (!takesPart || RoutedDataSource.beneath(plain).isPresent()) {
-            return new Target(key, enlisted, takesPart, null);
+            return new Target(key, enlisted, takesPart, null, Replication.NONE);
         }
         try (Connection connection = Suspension.connect(transactions, plain::getConnection)) {
             DatabaseMetaData server = connection.getMetaData();
@@ -148,13 +159,13 @@ public final class RouteTargets {
                     String.valueOf(server.getURL()).split("\\?", 2)[0].replace("//localhost", "//127.0.0.1");
             List<?> place =
                     Arrays.asList(withoutOptions, server.getUserName(), connection.getCatalog(), schemaOf(connection));
-            Target target = new Target(key, enlisted, true, place);
+            Target target = new Target(key, enlisted, true, place, Replication.of(connection));
             if (ReadOnlyServers.refusesWrites(connection)) {
                 readOnlySince.put(target, System.nanoTime());
             }
             return target;
         } catch (SQLException refused) { // Each use will be refused too, with the same reason.
-            return new Target(key, enlisted, true, null);
+            return new Target(key, enlisted, true, null, Replication.unknown(refused));
         }
     }
 

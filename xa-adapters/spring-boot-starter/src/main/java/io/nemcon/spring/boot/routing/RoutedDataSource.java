@@ -2,8 +2,13 @@ package io.nemcon.spring.boot.routing;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -77,8 +82,8 @@ public final class RoutedDataSource {
     private final String prefix;
     private final Routing routing;
     private final RouteTargets targets;
-    private final AtomicBoolean warnedOfIgnoredSwitch = new AtomicBoolean();
-    private final AtomicBoolean warnedOfOwnTransaction = new AtomicBoolean();
+    private final RiskRegistry risks;
+    private final AtomicBoolean loggedIgnoredSwitch = new AtomicBoolean();
     private volatile boolean behindLazyProxy;
     private volatile boolean servesJpa;
 
@@ -91,6 +96,7 @@ public final class RoutedDataSource {
     public RoutedDataSource(
             Nemcon nemcon, Router router, String name, String prefix, Routing routing, RouteTargets.Enlister enlister) {
         this.nemcon = nemcon;
+        this.risks = RiskRegistry.of(nemcon.risks());
         this.router = router;
         this.name = name;
         this.prefix = prefix;
@@ -205,7 +211,11 @@ public final class RoutedDataSource {
     void participate() {
         Routes routes = servesJpa ? routes() : null;
         if (routes != null && routes.home != null) {
-            choose(routes);
+            try {
+                choose(routes);
+            } catch (SQLException refused) {
+                LOG.debug("the transaction is marked for rollback, so its commit will report this", refused);
+            }
         }
     }
 
@@ -230,7 +240,7 @@ public final class RoutedDataSource {
             if (ended != null) {
                 return RoutingConnection.open(this, ended);
             }
-            warnOfOwnTransaction();
+            checkOwnTransaction();
             boolean bypassesFilters =
                     OwnStatements.isConnecting() && !router.changesConnections() && !router.hasOwnTransaction();
             return bypassesFilters ? openForCurrentKey() : null;
@@ -285,7 +295,7 @@ public final class RoutedDataSource {
         }
     }
 
-    private Route choose(Routes routes) {
+    private Route choose(Routes routes) throws SQLException {
         Route home = routes.home;
         if (home == null) {
             home = named(routes);
@@ -299,23 +309,65 @@ public final class RoutedDataSource {
         }
         Optional<String> obstacle = whyNotToFollow(home, named);
         if (obstacle.isEmpty()) {
+            checkNoReplica(home, named);
             return named;
         }
-        if (!warnedOfIgnoredSwitch.getAndSet(true)) {
-            LOG.warn(
-                    "The data source '{}' was switched to '{}' inside a transaction that began on '{}'. Its statements"
-                            + " stay on '{}', as they do without Nemcon, because {}. {} Further switches are not"
-                            + " logged.",
-                    name,
-                    named.key(),
-                    home.key(),
-                    home.key(),
-                    obstacle.get(),
-                    servesJpa
-                            ? "To use both databases in one transaction, declare a persistence unit for each."
-                            : "To send each statement to the target of its key, set " + prefix + ".routing=statement.");
+        if (servesJpa
+                && routing == Routing.AUTO
+                && targets.whyNotToFollow(home.target(), named.target()).isEmpty()) {
+            check(
+                    RiskKind.IGNORED_ROUTING_SWITCH,
+                    name + ":" + named.key(),
+                    describeIgnoredSwitch(home, named, obstacle.get()));
+        } else if (!loggedIgnoredSwitch.getAndSet(true)) {
+            LOG.info("{} Further switches are not logged.", describeIgnoredSwitch(home, named, obstacle.get()));
         }
         return home;
+    }
+
+    private String describeIgnoredSwitch(Route home, Route named, String obstacle) {
+        return "The data source '" + name + "' was switched to '" + named.key()
+                + "' inside a transaction that began on '"
+                + home.key() + "'. Its statements stay on '" + home.key() + "', as they do without Nemcon, because "
+                + obstacle + ". "
+                + (servesJpa
+                        ? "To use both databases in one transaction, declare a persistence unit for each."
+                        : "To send each statement to the target of its key, set " + prefix + ".routing=statement.");
+    }
+
+    private void checkNoReplica(Route home, Route named) throws SQLException {
+        if (routing != Routing.AUTO || named.target().isOnServerOf(home.target())) {
+            return;
+        }
+        Replication replication = named.target().replication();
+        String subject = name + ":" + named.key();
+        switch (replication.state()) {
+            case REPLICA ->
+                check(
+                        RiskKind.WRITABLE_REPLICA,
+                        subject,
+                        "a transaction that began on '" + home.key() + "' was switched to '" + named.key()
+                                + "', whose server replicates another one and accepts writes");
+            case UNKNOWN -> risks.notChecked(RiskKind.WRITABLE_REPLICA, subject, replication.reason());
+            case NONE -> {}
+        }
+    }
+
+    /** A refusal also keeps the transaction from committing, because the application may catch the exception. */
+    private void check(RiskKind kind, String subject, String detail) throws SQLException {
+        try {
+            risks.checkStatement(kind, subject, detail);
+        } catch (SQLException refused) {
+            try {
+                Transaction current = nemcon.transactionManager().getTransaction();
+                if (current != null) {
+                    TransactionControl.of(current).setRollbackOnly(String.valueOf(refused.getMessage()), refused);
+                }
+            } catch (SystemException unknown) {
+                refused.addSuppressed(unknown);
+            }
+            throw refused;
+        }
     }
 
     private Optional<String> whyNotToFollow(Route home, Route named) {
@@ -363,7 +415,7 @@ public final class RoutedDataSource {
 
     Connection open(Routes routes, Route route) throws SQLException {
         if (routes.inRoutersTransaction) {
-            warnOfOwnTransaction();
+            checkOwnTransaction();
             return Suspension.connect(nemcon.transactionManager(), router::connect);
         }
         try {
@@ -384,13 +436,12 @@ public final class RoutedDataSource {
                 refused);
     }
 
-    private void warnOfOwnTransaction() {
-        if (!warnedOfOwnTransaction.get() && router.hasOwnTransaction() && !warnedOfOwnTransaction.getAndSet(true)) {
-            LOG.warn(
-                    "@DSTransactional commits the databases of '{}' one by one, as it does without Nemcon. A crash can"
-                            + " leave only some of them committed, and Nemcon's locks do not guard these commits."
-                            + " Replace it by @Transactional, which commits them atomically.",
-                    name);
+    private void checkOwnTransaction() throws SQLException {
+        if (risks.isWorthChecking(RiskKind.DYNAMIC_DATASOURCE_TRANSACTION, name) && router.hasOwnTransaction()) {
+            check(
+                    RiskKind.DYNAMIC_DATASOURCE_TRANSACTION,
+                    name,
+                    "@DSTransactional commits the databases of '" + name + "' one by one, as it does without Nemcon");
         }
     }
 }

@@ -29,6 +29,7 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
 
     private final Supplier<TransactionControl> control;
     private final MethodScope scope = new MethodScope();
+    private boolean suspendedAnother;
 
     NestableTransaction(UserTransaction userTransaction, Supplier<TransactionControl> control) {
         super(userTransaction);
@@ -38,6 +39,15 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
     /** Spring creates one of these for each transactional method. */
     MethodScope scope() {
         return scope;
+    }
+
+    void onSuspendAnother() {
+        suspendedAnother = true;
+    }
+
+    /** Whether the thread had a transaction, which waits for this one. */
+    boolean hasSuspendedAnother() {
+        return suspendedAnother;
     }
 
     @Override

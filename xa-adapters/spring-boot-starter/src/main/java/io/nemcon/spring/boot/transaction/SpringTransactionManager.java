@@ -6,6 +6,7 @@ import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.jpa.SharedConnections;
+import io.nemcon.spring.boot.risk.TransactionalMethods;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
 import jakarta.transaction.NotSupportedException;
@@ -38,6 +39,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient CommitFailures failures;
     private final transient Routers routers;
     private final transient SharedConnections connections;
+    private final transient @Nullable TransactionalMethods methods;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
@@ -47,6 +49,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         this.failures = new CommitFailures(beans);
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
+        this.methods = beans.getBeanProvider(TransactionalMethods.class).getIfAvailable();
         setAllowCustomIsolationLevels(true);
     }
 
@@ -66,6 +69,12 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             throws NotSupportedException, SystemException {
         super.doJtaBegin(transaction, definition);
         control().configure(new BranchSettings(definition.getIsolationLevel(), definition.isReadOnly()));
+        if (methods != null
+                && !definition.isReadOnly()
+                && transaction instanceof NestableTransaction own
+                && !own.hasSuspendedAnother()) {
+            methods.onOutermostBegin();
+        }
     }
 
     /** Routers may go by the read-only mode, so they are asked when Spring has set that. */
@@ -194,6 +203,14 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         }
     }
 
+    @Override
+    protected Object doSuspend(Object transaction) {
+        if (transaction instanceof NestableTransaction own) {
+            own.onSuspendAnother();
+        }
+        return super.doSuspend(transaction);
+    }
+
     // ---- overridden only so that the adapters may call them
 
     @Override
@@ -209,11 +226,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     @Override
     protected void doBegin(Object transaction, TransactionDefinition definition) {
         super.doBegin(transaction, definition);
-    }
-
-    @Override
-    protected Object doSuspend(Object transaction) {
-        return super.doSuspend(transaction);
     }
 
     @Override

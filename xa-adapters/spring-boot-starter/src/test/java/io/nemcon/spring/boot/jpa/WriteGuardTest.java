@@ -3,24 +3,24 @@ package io.nemcon.spring.boot.jpa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.Risks;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class WriteGuardTest {
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void reportsOnceThatADatabaseHasNoReadOnlyTransactions(CapturedOutput output) throws SQLException {
-        WriteGuard guard = new WriteGuard("reports");
+    void reportsOnceThatADatabaseHasNoReadOnlyTransactions() throws SQLException {
+        Risks risks = RiskRegistry.of(Risks.NONE);
+        WriteGuard guard = new WriteGuard("reports", risks);
         for (int i = 0; i < 2; i++) {
             try (Connection plain = DriverManager.getConnection("jdbc:h2:mem:");
                     Statement guarded = guard.around(plain, "takes no part").createStatement()) {
@@ -29,7 +29,10 @@ class WriteGuardTest {
             }
         }
 
-        assertThat(output.getAll()).containsOnlyOnce("'reports' has no read-only transactions");
+        assertThat(risks.list()).singleElement().satisfies(risk -> {
+            assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED);
+            assertThat(risk.detail()).contains("'reports' has no read-only transactions");
+        });
     }
 
     @ParameterizedTest
@@ -44,8 +47,9 @@ class WriteGuardTest {
     void refusesAChangeThatBeginsLikeAQuery(String sql) throws SQLException {
         try (Connection plain = DriverManager.getConnection("jdbc:h2:mem:");
                 Statement setup = plain.createStatement();
-                Statement guarded =
-                        new WriteGuard("unit").around(plain, "takes no part").createStatement()) {
+                Statement guarded = new WriteGuard("unit", Risks.NONE)
+                        .around(plain, "takes no part")
+                        .createStatement()) {
             setup.execute("create table item (id int) as select 1");
 
             assertThatThrownBy(() -> guarded.executeQuery(sql)).hasMessage("takes no part");

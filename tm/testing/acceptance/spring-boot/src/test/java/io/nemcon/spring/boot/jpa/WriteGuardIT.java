@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.fixtures.database.PostgresServer;
 import java.sql.Connection;
@@ -61,7 +62,7 @@ class WriteGuardIT {
     }
 
     private static void queryGuarded(HikariDataSource pool, String sql) throws SQLException {
-        try (Connection guarded = new WriteGuard("unit").around(pool.getConnection(), "takes no part");
+        try (Connection guarded = new WriteGuard("unit", Risks.NONE).around(pool.getConnection(), "takes no part");
                 Statement statement = guarded.createStatement()) {
             statement.executeQuery(sql).close();
         }
