@@ -3,6 +3,7 @@ package io.nemcon.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Applied;
 import io.nemcon.core.ledger.Ledger;
@@ -10,6 +11,9 @@ import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.core.protocol.LockCommand;
+import io.nemcon.core.protocol.LockWant;
+import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
@@ -250,6 +254,27 @@ class LeaderDutiesTest {
         tickBetween(duties, startNs, 55, 70);
         assertThat(taken).hasAtLeastOneElementOfType(Command.ForgetExpired.class);
         assertThat(taken).filteredOn(Command.CompareHash.class::isInstance).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void aLongReservationCostsNoEntriesUntilItIsDue() {
+        SessionId session = ledger.aliveSessions().get(0).session();
+        List<LockWant> job = List.of(LockWant.exclusive(new LockName("job")));
+        apply(new Command.FromSession(
+                new RequestHeader(session, 1, 1, 1), new LockCommand.Acquire(1, 0, job, false, 0, "")));
+        apply(new Command.FromSession(
+                new RequestHeader(session, RequestHeader.IDEMPOTENT, 1, 1),
+                new LockCommand.Reserve(1, TimeUnit.MINUTES.toMillis(10))));
+        apply(new Command.EndSession(session, EndReason.CLOSED, 0));
+        LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
+        duties.lead(1);
+        long startNs = Host.real().nanoTime();
+
+        tickBetween(duties, startNs, 0, 9);
+        assertThat(taken).doesNotContain(new Command.EndLockDelays());
+
+        tickBetween(duties, startNs, 9, 30); // this log's entries do not move the ledger's time
+        assertThat(taken).contains(new Command.EndLockDelays());
     }
 
     private static void tickBetween(LeaderDuties duties, long startNs, int fromMinute, int toMinute) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.RolledBackException;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class TimedLockTest {
 
@@ -109,18 +113,27 @@ class TimedLockTest {
     }
 
     @Test
-    void aGroupWithAnOlderLedgerGrantsItAllTheSame(@TempDir Path elsewhere) throws Exception {
+    void aGroupWithAnOlderLedgerGrantsItWithOneWarning(@TempDir Path elsewhere) throws Exception {
         LedgerVersions older =
                 new LedgerVersions(LedgerVersions.WITH_MINIMUM_TIMES - 1, LedgerVersions.OURS.neededBy());
+        Logger logger = (Logger) LoggerFactory.getLogger(Claiming.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
         try (LockGroup old = new LockGroup(elsewhere, older)) {
             Nemcon client = old.client("one");
 
             assertThat(client.locks().tryLockFor("job", LONG, LONG).isValid(Duration.ZERO))
                     .isTrue();
+            assertThat(client.locks().tryLockFor("report", LONG, LONG)).isNotNull();
             client.close();
 
             assertThat(old.locks()).isEmpty();
+        } finally {
+            logger.detachAppender(log);
         }
+        assertThat(log.list).singleElement().satisfies(warning -> assertThat(warning.getFormattedMessage())
+                .contains("lock job", "upgrade the nodes"));
     }
 
     @Test

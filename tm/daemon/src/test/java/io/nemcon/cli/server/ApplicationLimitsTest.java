@@ -201,7 +201,6 @@ class ApplicationLimitsTest {
                 acquire("nemcon-call/" + gtrid + "/1-ab"),
                 new LockCommand.AcquireJoined(gtrid, acquire("shop/b")),
                 new LockCommand.AskBack(new LockName("shop/a")),
-                new LockCommand.Reserve(1, 1_000),
                 new LockCommand.Announce(gtrid, List.of(), List.of()),
                 new RegistryCommand.Register(instanceOf("shop"), 1),
                 new RegistryCommand.SetHealth(instance, Health.values()[0], 2),
@@ -215,7 +214,8 @@ class ApplicationLimitsTest {
                 SessionCommand.Finished.class,
                 SessionCommand.DescribeService.class,
                 DeciderCommand.DecidesNoMore.class,
-                LockCommand.Release.class);
+                LockCommand.Release.class,
+                LockCommand.Reserve.class);
         assertThat(Stream.concat(aboutTheShop.stream().map(SessionCommand::getClass), neverDenied.stream())
                         .distinct()
                         .toList())
