@@ -1,5 +1,8 @@
 package io.nemcon.client.group;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.SessionId;
@@ -17,29 +20,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a client's sessions from being mistaken for those of another group. Session ids are log indexes, so a group
  * that was founded anew at the same addresses gives the same ids to other processes. Thread-safe.
  *
  * <p>Each connection is asked for its node's group id before its first request. Nodes of every release answer that. If
- * a node belongs to another group that has a leader, the client's sessions are lost, and it goes on in that group. A
- * group without a leader can grant no lock, so its nodes are only avoided.
+ * a node belongs to another group that has a leader, the client's sessions are lost, and it goes on in that group. That
+ * is the risk {@link RiskKind#CHANGED_GROUP}. If it is refused, the client sends no more requests to either group,
+ * because both may grant the same lock. A group without a leader can grant no lock, so its nodes are only avoided.
  */
 final class ExpectedGroup {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ExpectedGroup.class);
 
     /** Limit of remembered sessions. Older ones have no requests left. */
     private static final int SESSIONS_MAX = 1_000;
 
-    /** Is told that the client has changed to another group. Must not block. */
+    /** Is told that the client has changed to another group, or has refused to. Must not block. */
     interface Listener {
         void groupChanged(NodeConnection node, List<SessionId> lost);
     }
 
+    private final RiskRegistry risks;
     private final Listener listener;
 
     /** The sessions that were opened in the expected group. Guarded by this. */
@@ -51,8 +52,18 @@ final class ExpectedGroup {
     private volatile @Nullable GroupId expected;
     private volatile int changes;
 
-    ExpectedGroup(Listener listener) {
+    /** Is set before {@link #changes} counts the change, so that whoever sees the new group also sees this. */
+    private volatile @Nullable Risk refusal;
+
+    ExpectedGroup(RiskRegistry risks, Listener listener) {
+        this.risks = risks;
         this.listener = listener;
+    }
+
+    /** Returns the refused change of the group; null if there was none. It lasts until the client is closed. */
+    @Nullable
+    Risk refusal() {
+        return refusal;
     }
 
     /** Counts the changes of the group. A request that began before a change is not sent after it. */
@@ -80,7 +91,7 @@ final class ExpectedGroup {
 
     boolean isVerified(NodeConnection.Epoch epoch) {
         GroupId group = epoch.group;
-        return group != null && group.equals(expected);
+        return group != null && group.equals(expected) && refusal == null;
     }
 
     /** Completes when the node belongs to the expected group, which may have changed. Fails with a WireException. */
@@ -106,13 +117,14 @@ final class ExpectedGroup {
     @SuppressWarnings("NonAtomicOperationOnVolatileField") // it is written only under the lock
     private void changeTo(GroupId group, NodeConnection node) {
         List<SessionId> lost;
-        GroupId before;
         synchronized (this) {
-            before = expected;
-            if (group.equals(before)) {
+            if (group.equals(expected)) {
                 return;
             }
             lost = List.copyOf(sessions);
+            if (!lost.isEmpty()) {
+                reportChange(group, node);
+            }
             sessions.clear();
             foreign = Stream.concat(lost.stream(), foreign.stream())
                     .limit(SESSIONS_MAX)
@@ -120,16 +132,18 @@ final class ExpectedGroup {
             changes++;
             expected = group;
         }
-        if (!lost.isEmpty()) {
-            LOG.error(
-                    "node {} belongs to group {}, but this client's session was opened in group {}. The session and its"
-                            + " locks are lost, and the client goes on in the other group. That group does not know the"
-                            + " earlier transactions, and its fencing tokens may be lower; run 'nemcon status --check'",
-                    node.endpoint(),
-                    group,
-                    before);
-        }
         listener.groupChanged(node, lost);
+    }
+
+    private void reportChange(GroupId group, NodeConnection node) {
+        Risk risk = risks.report(
+                RiskKind.CHANGED_GROUP,
+                "",
+                "node " + node.endpoint() + " belongs to group " + group + ", but this client's session was opened in"
+                        + " group " + expected + ". The session and its locks are lost");
+        if (risk.status() == Risk.Status.REFUSED) {
+            refusal = risk;
+        }
     }
 
     /** Concurrent requests share one question. After a failure it is asked again. */

@@ -1,5 +1,7 @@
 package io.nemcon.client.group;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.core.calls.CallAnswer;
 import io.nemcon.core.calls.CallCodec;
@@ -67,7 +69,7 @@ public final class RemoteGroup implements GroupChannel {
     private final Nodes nodes;
     private final Readers readers;
     private final Forwarders forwarders;
-    private final ExpectedGroup expected = new ExpectedGroup(this::onGroupChanged);
+    private final ExpectedGroup expected;
     private final boolean checksIdentity;
     private final RemoteWatches watches;
     private final Host.Timer timer;
@@ -87,7 +89,7 @@ public final class RemoteGroup implements GroupChannel {
 
     /** @param lines opens the connections; closed with this */
     public RemoteGroup(Host host, RemoteGroupConfig config, Lines lines) {
-        this(host, config, lines, false);
+        this(host, config, lines, false, Risks.NONE);
     }
 
     /** Creates one for a client with sessions, which checks on every connection that its group is still the same. */
@@ -97,10 +99,11 @@ public final class RemoteGroup implements GroupChannel {
 
     /** Like {@link #forSessions(Host, RemoteGroupConfig, Lines)}, and adds a change of the group to these risks. */
     public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines, Risks risks) {
-        return new RemoteGroup(host, config, lines, true);
+        return new RemoteGroup(host, config, lines, true, risks);
     }
 
-    private RemoteGroup(Host host, RemoteGroupConfig config, Lines lines, boolean checksIdentity) {
+    private RemoteGroup(Host host, RemoteGroupConfig config, Lines lines, boolean checksIdentity, Risks risks) {
+        this.expected = new ExpectedGroup(RiskRegistry.of(risks), this::onGroupChanged);
         this.checksIdentity = checksIdentity;
         this.host = host;
         this.config = config;
@@ -126,6 +129,9 @@ public final class RemoteGroup implements GroupChannel {
         sawIndex.set(0);
         nodes.prefer(node);
         lost.forEach(groupListener::sessionEnded);
+        if (expected.refusal() != null) {
+            watches.down(null);
+        }
     }
 
     @Override
@@ -326,7 +332,16 @@ public final class RemoteGroup implements GroupChannel {
 
     @Override
     public Watch watch(Topics topics, WatchPoint from, WatchListener listener) {
-        return watches.open(topics, from, listener);
+        Risk refusal = expected.refusal();
+        if (refusal != null) {
+            listener.lost(refusal.message(), false);
+            return () -> {};
+        }
+        Watch watch = watches.open(topics, from, listener);
+        if (expected.refusal() != null) {
+            watches.down(null); // the refusal came while the watch was opened
+        }
+        return watch;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.nemcon.client.group;
 
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
@@ -140,8 +142,17 @@ final class RemoteRequest<T> {
         });
     }
 
-    /** Fails the request if the client has changed to another group since it began. */
+    /** Fails the request if the client has changed to another group since it began, or has refused to. */
     private boolean hasGroupChanged() {
+        Risk refusal = group.expected().refusal();
+        if (refusal != null) {
+            // Not REFUSED, which callers take as the group's own answer, or as the sign of an older release.
+            answer.completeExceptionally(new GroupException(
+                    maybeDone ? GroupException.Knowledge.UNKNOWN : GroupException.Knowledge.NOT_DONE,
+                    refusal.message(),
+                    new RiskRefusedException(refusal)));
+            return true;
+        }
         if (group.expected().changes() == groupChanges) {
             return false;
         }

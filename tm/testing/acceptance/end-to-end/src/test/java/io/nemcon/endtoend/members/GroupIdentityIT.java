@@ -3,6 +3,7 @@ package io.nemcon.endtoend.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.ParticipantAgent;
@@ -10,11 +11,16 @@ import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.endtoend.EndToEnd;
 import io.nemcon.endtoend.NemconShell;
 import io.nemcon.fixtures.proxy.LinkState;
@@ -117,6 +123,7 @@ class GroupIdentityIT extends EndToEnd {
         nodes.startAll(name);
         nodes.awaitLeader();
         eventually().untilAsserted(() -> assertThat(nextToken(shop)).isGreaterThan(before));
+        assertThat(shop.risks().list()).isEmpty();
     }
 
     /** Returns the setting with the name of the restored group. */
@@ -381,6 +388,40 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(first.locks().lock("report").tryLock()).isFalse();
         ofSecond.unlock();
         assertThat(nextToken(first)).isPositive();
+        assertThat(first.risks().list())
+                .extracting(Risk::kind, Risk::status)
+                .containsExactly(tuple(RiskKind.CHANGED_GROUP, Risk.Status.OPEN));
+        assertThat(second.risks().list()).isEmpty();
+        eventually().untilAsserted(() -> assertThat(status()).contains("first 1 open changed-group"));
+    }
+
+    @Test
+    void aClientThatRefusesRisksLosesItsLocksAndDoesNotGoOnInAnotherGroup() throws Exception {
+        createNodes(1);
+        nodes.start(0, AT_ONCE);
+        nodes.awaitLeader();
+        Nemcon shop = teardown.add(Nemcon.open(NemconConfig.group(nodes.addresses())
+                .name("shop")
+                .sessionTtl(Duration.ofMinutes(10))
+                .requestTimeout(Duration.ofSeconds(3))
+                .risks(RiskPolicy.REFUSE)));
+        DistributedLock lock = shop.locks().lock("report");
+        lock.lock();
+
+        nodes.loseDisk(0);
+        nodes.start(0, AT_ONCE);
+
+        eventually().until(() -> !shop.risks().list().isEmpty() && !lock.isValid(Duration.ZERO));
+        assertThat(shop.risks().list())
+                .extracting(Risk::kind, Risk::status)
+                .containsExactly(tuple(RiskKind.CHANGED_GROUP, Risk.Status.REFUSED));
+        assertThatThrownBy(lock::unlock).hasMessageContaining("lost");
+        String refusal = "refused risk changed-group";
+        assertThatThrownBy(() -> nextToken(shop)).hasMessageContaining(refusal);
+        assertThatThrownBy(() -> TransactionCalls.newId(shop)).hasMessageContaining(refusal);
+        assertThatThrownBy(() -> shop.agentPort().query(new Query.Status()).join())
+                .hasRootCauseInstanceOf(RiskRefusedException.class);
+        assertThat(nodes.node(0).ledgerNode().status("").get().sessionsAlive()).isZero();
     }
 
     @Test
