@@ -112,7 +112,10 @@ public final class LedgerProtocol {
     /** An empty request; answered by the leader with the current problems, as {@code OutboxProblem} encodes them. */
     public static final int OUTBOX_PROBLEMS = 29;
 
-    /** The version of the client's library, once for each connection; answered by any node with nothing. */
+    /**
+     * The version of the client's library and its application's risks, on each new connection and after each change of
+     * the risks; answered by any node with nothing.
+     */
     public static final int CLIENT_VERSION = 40;
 
     /** Sessions; answered by the leader with their processes, as {@code SessionClient} encodes them. */

@@ -5,6 +5,7 @@ import io.nemcon.cli.group.JsonSchemas.Inline;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.recent.DecisionCounts;
+import io.nemcon.node.recent.RiskReport;
 import io.nemcon.node.recent.SessionClient;
 import java.time.Instant;
 import java.util.List;
@@ -37,9 +38,18 @@ public final class ActivityJson {
             String credential,
 
             @Doc("The version of its Nemcon library; null if it has not reported one.") @Nullable
-            String version) {
+            String version,
+
+            @Doc(
+                    "Up to 20 of its risks, the most urgent first; null if it has not reported them, as in older releases.")
+            @Nullable
+            List<ApplicationRisk> risks,
+
+            @Doc("The number of its further risks, which are not listed.")
+            int risksOmitted) {
 
         static Application of(Answer.SessionInfo info, @Nullable SessionClient client) {
+            RiskReport risks = client == null ? null : client.risks();
             return new Application(
                     info.session().toString(),
                     info.name(),
@@ -48,7 +58,26 @@ public final class ActivityJson {
                     info.ttlMs(),
                     client == null ? null : client.host(),
                     client == null ? null : client.credential(),
-                    client == null ? null : JsonText.nullIfEmpty(client.version()));
+                    client == null ? null : JsonText.nullIfEmpty(client.version()),
+                    risks == null
+                            ? null
+                            : risks.entries().stream().map(ApplicationRisk::of).toList(),
+                    risks == null ? 0 : risks.omitted());
+        }
+    }
+
+    public record ApplicationRisk(
+            @Doc("The id of its kind, such as unforced-commits. Later releases may add ids.")
+            String id,
+
+            @Doc("What it concerns, in at most 100 characters; null for the whole application.") @Nullable
+            String subject,
+
+            @Doc("open, refused, not-checked or accepted. Later releases may add others.")
+            String status) {
+
+        static ApplicationRisk of(RiskReport.Entry entry) {
+            return new ApplicationRisk(entry.id(), JsonText.nullIfEmpty(entry.subject()), entry.status());
         }
     }
 

@@ -20,6 +20,7 @@ import io.nemcon.core.protocol.Topics;
 import io.nemcon.node.recent.SessionClient;
 import io.nemcon.server.registry.InstanceDetails;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -108,6 +109,23 @@ public final class Listings {
                 next,
                 one -> ActivityJson.Application.of(one, clients.get(one.session())),
                 ActivityJson.Applications::new);
+    }
+
+    /** All applications and standalone agents that have a session, the oldest first. */
+    public static List<ActivityJson.Application> allApplications(GroupClient client)
+            throws AskFailedException, InterruptedException {
+        List<Answer.SessionInfo> all = client.query(new Query.Sessions(), Answer.Sessions.class).sessions().stream()
+                .sorted(Comparator.comparing(Answer.SessionInfo::session))
+                .toList();
+        List<SessionId> sessions = all.stream().map(Answer.SessionInfo::session).toList();
+        Map<SessionId, SessionClient> clients = new HashMap<>();
+        for (int from = 0; from < sessions.size(); from += Query.PAGE_ROWS_MAX) {
+            clients.putAll(
+                    client.clientsOf(sessions.subList(from, Math.min(sessions.size(), from + Query.PAGE_ROWS_MAX))));
+        }
+        return all.stream()
+                .map(one -> ActivityJson.Application.of(one, clients.get(one.session())))
+                .toList();
     }
 
     /** Resources, by name. */

@@ -6,12 +6,16 @@ import io.nemcon.admin.HealthCheck;
 import io.nemcon.admin.HealthJson;
 import io.nemcon.admin.HealthReport;
 import io.nemcon.cli.context.GroupFlags;
+import io.nemcon.cli.group.ActivityJson.Application;
+import io.nemcon.cli.group.AskFailedException;
 import io.nemcon.cli.group.ExitCodes;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.JsonSchemas;
 import io.nemcon.cli.group.JsonText;
+import io.nemcon.cli.group.Listings;
 import io.nemcon.cli.group.NodeJson;
 import io.nemcon.cli.operator.ProblemText;
+import io.nemcon.cli.operator.Text;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.Rule;
@@ -36,7 +40,8 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the status of each given node, and then the problems of the whole group, the worst first.",
+            "Shows the status of each given node, and then the problems of the whole group, the worst first."
+                    + " Last come the risks that the connected applications report. They do not change the exit code.",
             "",
             "ROLE, TERM and LEADER are the node's own view. APPLIED is the last log index that it has applied."
                     + " SESSIONS counts connected processes, UNFINISHED counts transactions that are decided but not"
@@ -72,6 +77,8 @@ public class StatusCommand implements Callable<Integer> {
         GroupNodes nodes;
         List<Row> rows;
         HealthReport health;
+        List<Application> applications = null;
+        String unread = null;
         boolean inJson;
         try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(TIMEOUT))) {
             inJson = group.isJson();
@@ -80,15 +87,21 @@ public class StatusCommand implements Callable<Integer> {
                     .filter(row -> client.endpoints().contains(row.node()))
                     .toList();
             health = new HealthCheck(client).ofGroup(nodes);
+            try {
+                applications = nodes.hasLeader() ? Listings.allApplications(client) : null;
+            } catch (AskFailedException failed) {
+                unread = String.valueOf(failed.getMessage());
+            }
         } catch (IllegalArgumentException | WireException | GroupException bad) {
             throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
         }
         PrintWriter out = command.commandLine().getOut();
         if (inJson) {
-            out.println(json(rows, health));
+            out.println(json(rows, health, applications));
         } else {
             table(rows, out);
             printProblems(nodes, health, out);
+            printRisks(applications, unread, out);
         }
         out.flush();
         if (!nodes.hasLeader()) {
@@ -118,6 +131,16 @@ public class StatusCommand implements Callable<Integer> {
         } else if (anyAnswers(nodes) || hasInvalidCertificate(health)) { // otherwise nothing is known about the group
             out.println();
             ProblemText.print(health, out);
+        }
+    }
+
+    private static void printRisks(@Nullable List<Application> applications, @Nullable String unread, PrintWriter out) {
+        if (unread != null) {
+            out.println();
+            out.println("The risks of the applications could not be read: " + Text.clean(unread));
+        } else if (applications != null && !applications.isEmpty()) {
+            out.println();
+            RiskTable.print(applications, out);
         }
     }
 
@@ -173,16 +196,22 @@ public class StatusCommand implements Callable<Integer> {
             @JsonSchemas.Optional @Nullable String error,
             @JsonSchemas.Inline NodeJson.@Nullable State state) {}
 
+    /** @param applications null if they could not be read */
     public record NodeRows(
             List<NodeRow> nodes,
             List<NodeJson.LeaderElection> elections,
-            @JsonSchemas.Inline HealthJson.GroupHealth health) {}
+            @JsonSchemas.Inline HealthJson.GroupHealth health,
+            @Nullable List<Application> applications) {}
 
-    private static String json(List<Row> rows, HealthReport health) throws IOException {
+    private static String json(List<Row> rows, HealthReport health, @Nullable List<Application> applications)
+            throws IOException {
         List<NodeStatus> answers =
                 rows.stream().map(Row::status).filter(Objects::nonNull).toList();
         return JsonText.of(new NodeRows(
-                rows.stream().map(StatusCommand::json).toList(), NodeJson.elections(answers), health.json()));
+                rows.stream().map(StatusCommand::json).toList(),
+                NodeJson.elections(answers),
+                health.json(),
+                applications));
     }
 
     private static NodeRow json(Row row) {

@@ -12,6 +12,8 @@ import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.Lookups;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -68,6 +70,7 @@ class ChecksIT {
     private OperatedNode node;
     private GroupClient client;
     private String said = "";
+    private String timeout = "30s";
 
     @BeforeEach
     void start() throws Exception {
@@ -84,7 +87,7 @@ class ChecksIT {
 
     private int run(String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
-        arguments.addAll(List.of("--nodes", node.endpoint(), "--timeout", "30s"));
+        arguments.addAll(List.of("--nodes", node.endpoint(), "--timeout", timeout));
         StringWriter out = new StringWriter();
         int code = new CommandLine(new MainCommand())
                 .setOut(new PrintWriter(out))
@@ -125,6 +128,77 @@ class ChecksIT {
                 .contains(
                         "\"severity\":\"CRITICAL\",\"problemCount\":1,\"problems\":[{\"rule\":\"DATABASE_UNREACHABLE\"");
         assertThat(run("incident", "list", "--check")).isZero();
+    }
+
+    private Nemcon application(String name) {
+        return Nemcon.open(NemconConfig.group(node.endpoint()).name(name));
+    }
+
+    private void awaitStatus(String... lines) {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            assertThat(run("status", "--check")).isZero();
+            assertThat(said.lines().map(line -> line.replaceAll(" +", " "))).containsSubsequence(lines);
+        });
+    }
+
+    @Test
+    void statusShowsTheRisksOfApplicationsAsTextAndKeepsItsExitCode() throws Exception {
+        agentReports();
+        try (Nemcon first = application("web");
+                Nemcon second = application("web");
+                Nemcon mailer = application("mailer")) {
+            for (Nemcon web : List.of(first, second)) {
+                RiskRegistry.of(web.risks()).report(RiskKind.UNFORCED_COMMITS, "orders\033[2J\n", "fsync is off");
+            }
+
+            awaitStatus(
+                    "Nothing is wrong.",
+                    "APPLICATION PROCESSES STATUS RISK",
+                    "web 2 open unforced-commits:orders?[2J?",
+                    "shop 1 - not reported",
+                    "mailer 1 - no risks found");
+            assertThat(mailer.risks().list()).isEmpty();
+            assertThat(run("status", "--check", "--output", "json")).isZero();
+            assertThat(said)
+                    .contains(
+                            "\"risks\":[{\"id\":\"unforced-commits\",\"subject\":\"orders?[2J?\",\"status\":\"open\"}]")
+                    .contains("\"risks\":null", "\"risks\":[]");
+        }
+    }
+
+    @Test
+    void risksThatABusyNodeHasNotTakenAreSentAgain() throws Exception {
+        agentReports();
+        try (Nemcon web = application("web")) {
+            awaitStatus("web 1 - no risks found");
+            AtomicBoolean busy = new AtomicBoolean(true);
+            node.trick(LedgerProtocol.CLIENT_VERSION, call -> {
+                if (!busy.getAndSet(false)) {
+                    return false;
+                }
+                call.fail(WireStatus.BUSY, "too many requests", "");
+                return true;
+            });
+
+            RiskRegistry.of(web.risks()).report(RiskKind.UNFORCED_COMMITS, "orders", "fsync is off");
+
+            awaitStatus("web 1 open unforced-commits:orders");
+            assertThat(busy).isFalse();
+        }
+    }
+
+    @Test
+    void statusKeepsItsExitCodeIfTheRisksCannotBeRead() throws Exception {
+        agentReports();
+        node.trick(LedgerProtocol.SESSION_CLIENTS, call -> {
+            call.fail(WireStatus.BUSY, "too many requests", "");
+            return true;
+        });
+        timeout = "2s";
+
+        awaitStatus("Nothing is wrong.");
+
+        assertThat(said).contains("The risks of the applications could not be read");
     }
 
     @Test

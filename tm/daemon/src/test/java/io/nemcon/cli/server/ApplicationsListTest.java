@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.cli.group.ActivityJson.Application;
+import io.nemcon.cli.group.ActivityJson.ApplicationRisk;
 import io.nemcon.cli.group.ActivityJson.Applications;
 import io.nemcon.cli.group.GroupClient;
 import io.nemcon.cli.group.Listings;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Result;
@@ -17,7 +20,9 @@ import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.recent.SessionClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,6 +76,57 @@ class ApplicationsListTest {
         assertThat(named("billing"))
                 .extracting(Application::host, Application::credential, Application::version)
                 .containsExactly(tuple("127.0.0.1", "billing", null));
+        assertThat(named("billing").get(0).risks()).isNull();
+    }
+
+    private static Nemcon open(String name) {
+        return Nemcon.open(NemconConfig.group(node.config().address().toString())
+                .name(name)
+                .sessionTtl(Duration.ofMinutes(10))
+                .acceptedRisks("undeclared-service")
+                .secret(SharedNode.secretOf("shop")));
+    }
+
+    private static void awaitRisks(String name, ApplicationRisk... risks) {
+        await().atMost(SharedNode.TIMEOUT)
+                .untilAsserted(() -> assertThat(named(name).get(0).risks()).containsExactly(risks));
+    }
+
+    @Test
+    void risksAreListedAsTheyComeAndGoWithTheMostUrgentFirst() {
+        try (Nemcon mailer = open("mailer")) {
+            RiskRegistry risks = RiskRegistry.of(mailer.risks());
+            awaitRisks("mailer");
+
+            risks.report(RiskKind.UNDECLARED_SERVICE, "mail", "it was called");
+            risks.notChecked(RiskKind.UNFORCED_COMMITS, "orders", "no privilege");
+            risks.report(RiskKind.OWN_TRANSACTION_MANAGERS, "", "there are two");
+
+            ApplicationRisk unchecked = new ApplicationRisk("unforced-commits", "orders", "not-checked");
+            ApplicationRisk accepted = new ApplicationRisk("undeclared-service", "mail", "accepted");
+            awaitRisks("mailer", new ApplicationRisk("own-transaction-managers", null, "open"), unchecked, accepted);
+            risks.withdraw(RiskKind.OWN_TRANSACTION_MANAGERS, "");
+            awaitRisks("mailer", unchecked, accepted);
+        }
+    }
+
+    @Test
+    void risksBeyondTheLimitAreCountedAndDoNotHideAnOpenOne() {
+        try (Nemcon crawler = open("crawler")) {
+            RiskRegistry risks = RiskRegistry.of(crawler.risks());
+
+            IntStream.range(0, 49).forEach(n -> risks.report(RiskKind.UNDECLARED_SERVICE, "host" + n, "it was called"));
+            risks.report(RiskKind.UNFORCED_COMMITS, "orders", "fsync is off");
+
+            await().atMost(SharedNode.TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(named("crawler")).singleElement().satisfies(row -> {
+                                assertThat(row.risksOmitted()).isEqualTo(30);
+                                assertThat(row.risks())
+                                        .hasSize(20)
+                                        .startsWith(new ApplicationRisk("unforced-commits", "orders", "open"));
+                            }));
+        }
     }
 
     @Test

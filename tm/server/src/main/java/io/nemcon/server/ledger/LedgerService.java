@@ -205,7 +205,7 @@ public final class LedgerService implements WireService {
                 });
             }
             case LedgerProtocol.CLIENT_VERSION -> {
-                SessionClients.announced(call.peer(), SessionClient.decodeVersion(call.payload()));
+                SessionClients.announced(call.peer(), call.payload());
                 reply(call, CompletableFuture.completedFuture(new byte[0]), done -> done);
             }
             case LedgerProtocol.SESSION_CLIENTS -> {

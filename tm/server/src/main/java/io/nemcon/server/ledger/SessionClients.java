@@ -3,12 +3,14 @@ package io.nemcon.server.ledger;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.ledger.Limits;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.recent.RiskReport;
 import io.nemcon.node.recent.SessionClient;
 import io.nemcon.wire.WirePeer;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -23,9 +25,18 @@ final class SessionClients {
 
     private static final long KEPT_NS = TimeUnit.MILLISECONDS.toNanos(Limits.SESSION_TTL_MS_MAX);
 
-    private record Version(String text) {}
+    /** What a client has last announced on one connection. It is kept encoded, which takes the least memory. */
+    private static final class Announcement {
+        private volatile byte[] bytes = SessionClient.encodeVersion("");
+    }
 
-    private record Seen(SessionClient client, long atNs) {}
+    private record Seen(String host, String credential, Announcement announcement, long atNs) {
+        SessionClient client(SessionId session) {
+            byte[] bytes = announcement.bytes;
+            return new SessionClient(
+                    session, host, credential, SessionClient.decodeVersion(bytes), SessionClient.decodeRisks(bytes));
+        }
+    }
 
     private final Host host;
 
@@ -36,25 +47,29 @@ final class SessionClients {
         this.host = host;
     }
 
-    /** Remembers the version that a client has announced, for as long as its connection is open. */
-    static void announced(WirePeer peer, String version) {
-        peer.attach(Version.class, new Version(version));
+    /** Remembers the version and the risks that a client has announced. The connection's sessions show them at once. */
+    static void announced(WirePeer peer, byte[] request) {
+        String version = SessionClient.decodeVersion(request);
+        RiskReport risks = SessionClient.decodeRisks(request);
+        Announcement announcement =
+                Objects.requireNonNullElseGet(peer.attachment(Announcement.class), Announcement::new);
+        announcement.bytes =
+                risks == null ? SessionClient.encodeVersion(version) : SessionClient.encodeVersion(version, risks);
+        peer.attach(Announcement.class, announcement);
     }
 
     /** Notes that the group has accepted this peer as the session's process. */
     synchronized void seen(SessionId session, WirePeer peer) {
         Seen before = latest.remove(session);
-        Version announced = peer.attachment(Version.class);
-        String known = before == null ? "" : before.client.version();
+        Announcement announcement = peer.attachment(Announcement.class);
+        if (announcement == null) {
+            announcement = before == null ? new Announcement() : before.announcement;
+        }
         String address = peer.remote();
         int port = address.lastIndexOf(':');
-        SessionClient client = new SessionClient(
-                session,
-                port < 0 ? address : address.substring(0, port),
-                peer.credential().name(),
-                announced == null ? known : announced.text);
+        String from = port < 0 ? address : address.substring(0, port);
         long nowNs = host.nanoTime();
-        latest.put(session, new Seen(client, nowNs));
+        latest.put(session, new Seen(from, peer.credential().name(), announcement, nowNs));
         Iterator<Seen> oldest = latest.values().iterator();
         while (nowNs - oldest.next().atNs > KEPT_NS || latest.size() > CLIENTS_MAX) {
             oldest.remove();
@@ -64,8 +79,7 @@ final class SessionClients {
     /** Returns the processes of those of these sessions that are known. */
     synchronized List<SessionClient> of(List<SessionId> sessions) {
         return sessions.stream()
-                .flatMap(session -> Stream.ofNullable(latest.get(session)))
-                .map(Seen::client)
+                .flatMap(session -> Stream.ofNullable(latest.get(session)).map(seen -> seen.client(session)))
                 .toList();
     }
 }

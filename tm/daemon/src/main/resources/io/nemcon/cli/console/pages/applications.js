@@ -1,9 +1,22 @@
 /** The applications and standalone agents that are connected to the group. */
+import { h } from "../dom.js";
 import { length, since } from "../time.js";
-import { filters, heading, to } from "../parts.js";
+import { filters, heading, named, section, state, table, to } from "../parts.js";
+import { count, figure } from "../words.js";
 
 /** Sessions send no events, so the page is read again after this time. */
 const EVERY_MS = 5_000;
+
+/** Rows of the table of risks. They suffice for all that one process reports. */
+const RISKS_MAX = 20;
+
+/** The most urgent first. */
+const STATUSES = new Map([
+    ["refused", { level: "bad", text: "Refused" }],
+    ["open", { level: "warn", text: "Open" }],
+    ["not-checked", { level: "off", text: "Not checked" }],
+    ["accepted", { level: "ok", text: "Accepted" }],
+]);
 
 export const applications = {
     title: "Applications",
@@ -25,6 +38,7 @@ export const applications = {
             { name: "Host", at: "meta", width: "minmax(4rem, 11fr)", cell: ({ host }) => host ?? "–" },
             { name: "Credential", width: "minmax(3rem, 9fr)", cell: ({ credential }) => credential ?? "–" },
             { name: "Version", at: "end", width: "minmax(3rem, 11fr)", cell: ({ version }) => version ?? "–" },
+            { name: "Risks", width: "minmax(5rem, 13fr)", cell: summary },
             { name: "Connected for", at: "side", width: "minmax(3rem, 9fr)", cell: (row) => since(row.since) },
             { name: "Lease", width: "minmax(3rem, 5fr)", cell: ({ leaseMs }) => length(leaseMs) },
             { name: "Session", width: "minmax(3rem, 7fr)", cell: ({ session }) => session },
@@ -34,6 +48,45 @@ export const applications = {
     view: ({ route, rows }) => [
         heading("Applications"),
         filters(route, [{ name: "name", label: "Name contains" }]),
+        risksOf(rows.rows),
         rows.element,
     ],
 };
+
+/** A status of a later release is shown as it is, and first. */
+const statusOf = ({ status }) => STATUSES.get(status) ?? { level: "warn", text: status };
+const rank = ({ status }) => [...STATUSES.keys()].indexOf(status);
+
+/** Counts the risks that have the most urgent status. Those that a process has left out may have it too. */
+function summary({ risks, risksOmitted }) {
+    if (!risks) {
+        return "Not reported";
+    }
+    if (risks.length === 0) {
+        return "None found";
+    }
+    const worst = risks.reduce((a, b) => (rank(b) < rank(a) ? b : a));
+    const same = risks.filter(({ status }) => status === worst.status).length;
+    const { level, text } = statusOf(worst);
+    return state({ level, text: `${same}${risksOmitted && same === risks.length ? "+" : ""} ${text.toLowerCase()}` });
+}
+
+/** The risks of the processes that have been read. Processes with the same name and risk share a row. */
+function risksOf(processes) {
+    const found = new Map();
+    for (const { name, risks } of processes) {
+        for (const risk of risks ?? []) {
+            const key = JSON.stringify([name, risk]);
+            found.set(key, { ...risk, name, processes: (found.get(key)?.processes ?? 0) + 1 });
+        }
+    }
+    const all = [...found.values()].sort((a, b) => rank(a) - rank(b));
+    const omitted = processes.some(({ risksOmitted }) => risksOmitted > 0);
+    return all.length > 0 && section("Risks",
+        table(["Application", "Status", "Risk", "Subject", "Processes"], all.slice(0, RISKS_MAX).map((risk) =>
+            [named(risk.name), state(statusOf(risk)), risk.id, named(risk.subject ?? "–"), figure(risk.processes)]), "Risks"),
+        h("p", { class: "none" },
+            all.length > RISKS_MAX && `Filter by name to see ${count(all.length - RISKS_MAX, "more risk")}. `,
+            omitted && "Some processes have more risks than they report. ",
+            "Each application's log has the details, and docs/risks.md has the remedies."));
+}

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.registry.Registration;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -175,6 +177,31 @@ class ConsoleIT {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(browser.texts("[role=cell]"))
                 .contains("shop", "127.0.0.1", "shared")
                 .anyMatch(cell -> cell.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")));
+    }
+
+    @Test
+    void theRisksOfAnApplicationAreShownAsTextAtEveryWidth() throws Exception {
+        RiskRegistry risks = RiskRegistry.of(other.risks());
+        browser.size(1300, 800, "light");
+        browser.open(console() + "#/applications");
+        browser.see("None found");
+        String longSubject = "x".repeat(100);
+        risks.report(RiskKind.UNDECLARED_SERVICE, MARKUP, "it was called");
+        risks.notChecked(RiskKind.UNFORCED_COMMITS, longSubject, "no privilege");
+        try {
+            browser.see("1 open", "undeclared-service", "Not checked");
+
+            assertThat(browser.texts("td[data-name=Subject]")).contains(MARKUP, longSubject);
+            assertThat(browser.count("img")).isZero();
+            for (int width : List.of(1300, 820, 320)) {
+                browser.size(width, 800, "light");
+                assertThat(browser.barriers()).as("at %d px", width).isEmpty();
+                assertThat(browser.overflow()).as("at %d px", width).isZero();
+            }
+        } finally {
+            risks.withdraw(RiskKind.UNDECLARED_SERVICE, MARKUP);
+            risks.withdraw(RiskKind.UNFORCED_COMMITS, longSubject);
+        }
     }
 
     @Test
