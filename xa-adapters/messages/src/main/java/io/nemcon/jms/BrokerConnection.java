@@ -44,7 +44,7 @@ final class BrokerConnection extends PooledConnection {
     private final TransactionManager transactions;
     private final boolean transactionRequired;
     private final Map<Place, SessionHandles> atWork = new ConcurrentHashMap<>();
-    private final ConsumerWarnings warnings = new ConsumerWarnings();
+    private final SessionChecks checks;
 
     /** Objects that go with a physical session from one transaction to the next. */
     record Reused(GuardedSession guard, PooledSessionHolder producers) {}
@@ -56,10 +56,12 @@ final class BrokerConnection extends PooledConnection {
             OrdinaryConnection ordinary,
             ResourceName name,
             TransactionManager transactions,
-            boolean transactionRequired) {
+            boolean transactionRequired,
+            SessionChecks checks) {
         super(connection);
         this.hasClientId = hasClientId(connection);
         this.ordinary = ordinary;
+        this.checks = checks;
         this.name = name;
         this.transactions = transactions;
         this.transactionRequired = transactionRequired;
@@ -87,14 +89,14 @@ final class BrokerConnection extends PooledConnection {
     protected Session makeSession(PooledSessionKey key) throws JMSException {
         if (key.getAckMode() == IN_TRANSACTION) {
             GuardedSession guard =
-                    GuardedSession.pooled(((XAConnection) connection).createXASession(), reused::remove, warnings);
+                    GuardedSession.pooled(((XAConnection) connection).createXASession(), reused::remove, checks);
             Session session = guard.session();
             reused.put(session, new Reused(guard, producersOf(session)));
             return session;
         }
         // A durable subscription belongs to a client's id, and only one connection can have that.
         Connection outside = hasClientId ? null : ordinary.get(this);
-        return new OrdinarySessions(this, warnings)
+        return new OrdinarySessions(checks)
                 .watched((outside == null ? connection : outside).createSession(key.isTransacted(), key.getAckMode()));
     }
 

@@ -1,6 +1,8 @@
 package io.nemcon.jms;
 
+import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -21,6 +23,7 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
 
     private final ResourceName name;
     private final TransactionManager transactions;
+    private final SessionChecks checks;
     private final IdentifiedConnections identified = new IdentifiedConnections();
     private boolean transactionRequired;
     private volatile @Nullable ConnectionFactory ordinary;
@@ -29,9 +32,10 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
     /** The logins of connections that are just being made: the pool tells them of only half of the work. */
     private final Map<Connection, PooledConnectionKey> logins = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    BrokerConnections(ResourceName name, TransactionManager transactions) {
+    BrokerConnections(ResourceName name, Nemcon nemcon) {
         this.name = name;
-        this.transactions = transactions;
+        this.transactions = nemcon.transactionManager();
+        this.checks = new SessionChecks(name, new MessageRisks(nemcon));
     }
 
     void setTransactionRequired(boolean required) {
@@ -115,7 +119,8 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
     }
 
     private BrokerConnection pooled(Connection made, PooledConnectionKey login) {
-        return new BrokerConnection(made, new OrdinaryConnection(this, login), name, transactions, transactionRequired);
+        return new BrokerConnection(
+                made, new OrdinaryConnection(this, login), name, transactions, transactionRequired, checks);
     }
 
     @Override

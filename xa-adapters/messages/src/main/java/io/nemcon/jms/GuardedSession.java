@@ -56,7 +56,7 @@ final class GuardedSession {
     private final @Nullable Joining joining;
 
     /** Null if this is a listener's session. */
-    private final @Nullable ConsumerWarnings warnings;
+    private final @Nullable SessionChecks checks;
 
     /**
      * Consumers that the application has closed after they received a message of a group. Closing one gives its groups
@@ -77,8 +77,8 @@ final class GuardedSession {
      *
      * @param closing is told when the pool, or whoever else has it, closes the session
      */
-    static GuardedSession pooled(XASession physical, Consumer<Object> closing, ConsumerWarnings warnings) {
-        return new GuardedSession(physical, closing, null, warnings);
+    static GuardedSession pooled(XASession physical, Consumer<Object> closing, SessionChecks checks) {
+        return new GuardedSession(physical, closing, null, checks);
     }
 
     /** Guards a session whose consumers outlive transactions, and so must not receive between two of them either. */
@@ -87,11 +87,8 @@ final class GuardedSession {
     }
 
     private GuardedSession(
-            XASession physical,
-            Consumer<Object> closing,
-            @Nullable Joining joining,
-            @Nullable ConsumerWarnings warnings) {
-        this.warnings = warnings;
+            XASession physical, Consumer<Object> closing, @Nullable Joining joining, @Nullable SessionChecks checks) {
+        this.checks = checks;
         this.physical = physical;
         this.joining = joining;
         this.guarded = (XASession) Proxies.of(SESSION, (self, method, arguments) -> {
@@ -102,14 +99,14 @@ final class GuardedSession {
                     || method.getName().equals("unsubscribe")) {
                 closeHeldConsumers(); // they may have prefetched the messages that the new one waits for
             }
+            if (checks != null && MessageConsumer.class.isAssignableFrom(method.getReturnType())) {
+                checks.beforeCreating(method.getName(), Objects.requireNonNull(arguments)[0]);
+            }
             Object returned = Proxies.call(physical, method, arguments);
             if (returned instanceof TemporaryQueue || returned instanceof TemporaryTopic) {
                 requests.createdTemporary(returned);
             } else if (returned instanceof MessageConsumer consumer) {
                 Object destination = Objects.requireNonNull(arguments)[0];
-                if (warnings != null) {
-                    warnings.onCreated(method.getName(), destination);
-                }
                 return guarded(consumer, destination);
             }
             return returned instanceof MessageProducer producer ? guarded(producer) : returned;
@@ -149,10 +146,10 @@ final class GuardedSession {
                 if (returned instanceof Message) {
                     noteMessage("the receipt of a JMS message");
                 }
-                if (warnings != null && returned instanceof Message message) {
+                if (checks != null && returned instanceof Message message) {
                     boolean grouped = message.getStringProperty("JMSXGroupID") != null;
                     hasGroup.compareAndSet(false, grouped);
-                    warnings.onReceived(destination, message, grouped);
+                    checks.onReceived(destination, message, grouped);
                 }
                 return returned;
             };

@@ -37,7 +37,7 @@ public final class NemconConnectionFactoryBuilder {
     NemconConnectionFactoryBuilder(Nemcon nemcon, ResourceName name) {
         this.nemcon = nemcon;
         this.name = name;
-        this.pool = new BrokerConnections(name, nemcon.transactionManager());
+        this.pool = new BrokerConnections(name, nemcon);
         maximumConnections(CONNECTIONS);
         maximumSessions(SESSIONS);
         sessionTimeout(SESSION_TIMEOUT);

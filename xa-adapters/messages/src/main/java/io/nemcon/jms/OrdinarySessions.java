@@ -1,37 +1,52 @@
 package io.nemcon.jms;
 
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.QueueReceiver;
+import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
 import java.util.Objects;
 
 /**
  * Watches the sessions that were created outside of transactions. A listener container that caches such a session and
- * begins a transaction for each message looks atomic, but acknowledges the message before the databases commit.
+ * begins a transaction for each message looks atomic, but acknowledges the message before the databases commit. A
+ * message that such a session sends survives a rollback.
  */
 final class OrdinarySessions {
 
     private static final Class<?>[] SESSION = {QueueSession.class, TopicSession.class};
     private static final Class<?>[] CONSUMER = {QueueReceiver.class, TopicSubscriber.class};
+    private static final Class<?>[] PRODUCER = {QueueSender.class, TopicPublisher.class};
 
-    private final BrokerConnection connection;
-    private final ConsumerWarnings warnings;
+    private final SessionChecks checks;
 
-    OrdinarySessions(BrokerConnection connection, ConsumerWarnings warnings) {
-        this.connection = connection;
-        this.warnings = warnings;
+    OrdinarySessions(SessionChecks checks) {
+        this.checks = checks;
     }
 
     Session watched(Session session) {
         return (Session) Proxies.of(SESSION, (self, method, arguments) -> {
             Object returned = Proxies.call(session, method, arguments);
+            if (returned instanceof MessageProducer producer) {
+                return watched(producer);
+            }
             return returned instanceof MessageConsumer consumer
                     ? watched(consumer, Objects.requireNonNull(arguments)[0])
                     : returned;
+        });
+    }
+
+    private Object watched(MessageProducer producer) {
+        return Proxies.of(PRODUCER, (self, method, arguments) -> {
+            if (method.getName().equals("send") || method.getName().equals("publish")) {
+                checks.beforeOrdinarySend();
+            }
+            return Proxies.call(producer, method, arguments);
         });
     }
 
@@ -40,8 +55,8 @@ final class OrdinarySessions {
             return consumer; // replies are meant to be received outside of the transaction
         }
         return Proxies.of(CONSUMER, (self, method, arguments) -> {
-            if (method.getName().startsWith("receive") && connection.current() != null) {
-                warnings.onReceivingOutside(destination);
+            if (method.getName().startsWith("receive")) {
+                checks.beforeOrdinaryReceive(destination);
             }
             return Proxies.call(consumer, method, arguments);
         });

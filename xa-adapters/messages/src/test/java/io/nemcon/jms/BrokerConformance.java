@@ -15,6 +15,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDException;
@@ -283,12 +285,19 @@ abstract class BrokerConformance {
         assertThat(nextOfQueue()).isEqualTo("by the session");
     }
 
+    private List<String> risksOfQueue(RiskKind kind) {
+        return nemcon.risks().list().stream()
+                .filter(risk -> risk.kind() == kind && risk.subject().equals("jobs:" + name))
+                .map(Risk::detail)
+                .toList();
+    }
+
     private interface Work {
         void run() throws Exception;
     }
 
     private static List<String> warningsOf(Work work) throws Exception {
-        Logger logger = (Logger) LoggerFactory.getLogger(ConsumerWarnings.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(SessionChecks.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         logger.setLevel(Level.WARN);
@@ -302,23 +311,24 @@ abstract class BrokerConformance {
     }
 
     @Test
-    void aTransactionReceivesAGroupWithOneConsumerAfterAnotherAndIsWarnedOnce() throws Exception {
+    void aTransactionReceivesAGroupWithOneConsumerAfterAnotherAndThatIsOneRisk() throws Exception {
         List<String> texts = List.of("first", "second");
         try (JMSContext context = jobs.createContext()) {
             texts.forEach(text ->
                     context.createProducer().setProperty("JMSXGroupID", "a").send(context.createQueue(name), text));
         }
 
-        List<String> warnings = warningsOf(() -> {
-            tx.begin();
-            assertThat(nextOfQueue()).isEqualTo("first");
-            if (allowsSecondConsumerInTransaction()) {
-                assertThat(nextOfQueue()).isEqualTo("second");
-            }
-            tx.commit();
-        });
+        tx.begin();
+        assertThat(nextOfQueue()).isEqualTo("first");
+        if (allowsSecondConsumerInTransaction()) {
+            assertThat(nextOfQueue()).isEqualTo("second");
+        }
+        tx.commit();
 
-        assertThat(warnings).singleElement().asString().contains(name, "JMSXGroupID", "forListeners()");
+        assertThat(risksOfQueue(RiskKind.CONSUMER_PER_TRANSACTION))
+                .singleElement()
+                .asString()
+                .contains(name, "JMSXGroupID", "forListeners()");
     }
 
     /** Whether a consumer that is closed in a transaction gives back its prefetched messages at once. */
@@ -347,14 +357,16 @@ abstract class BrokerConformance {
     }
 
     @Test
-    void anOrdinaryConsumerThatReceivesDuringATransactionIsWarnedOf() throws Exception {
+    void anOrdinaryConsumerThatReceivesDuringATransactionIsARisk() throws Exception {
         try (Connection connection = jobs.createConnection();
                 Session session = connection.createSession()) {
             MessageConsumer consumer = session.createConsumer(session.createQueue(name));
-            assertThat(warningsOf(consumer::receiveNoWait)).isEmpty();
+            consumer.receiveNoWait();
+            assertThat(risksOfQueue(RiskKind.LISTENER_OUTSIDE_TRANSACTION)).isEmpty();
             tx.begin();
+            consumer.receiveNoWait();
 
-            assertThat(warningsOf(consumer::receiveNoWait))
+            assertThat(risksOfQueue(RiskKind.LISTENER_OUTSIDE_TRANSACTION))
                     .singleElement()
                     .asString()
                     .contains(name, "forListeners()");

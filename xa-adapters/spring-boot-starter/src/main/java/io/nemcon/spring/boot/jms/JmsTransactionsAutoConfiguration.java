@@ -1,12 +1,14 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.spring.boot.ClosedLast;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.Recoverables;
 import io.nemcon.spring.boot.ResourceNames;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -67,5 +69,15 @@ public class JmsTransactionsAutoConfiguration {
     @Bean
     static OwnConnectionFactories nemconOwnConnectionFactories(BeanFactory beans) {
         return new OwnConnectionFactories(beans);
+    }
+
+    @Bean
+    static WatchedTemplates nemconWatchedTemplates(BeanFactory beans) {
+        return new WatchedTemplates(beans);
+    }
+
+    @Bean
+    UnwatchedFactories nemconUnwatchedFactories(ConfigurableListableBeanFactory beans, Nemcon nemcon) {
+        return new UnwatchedFactories(beans, RiskRegistry.of(nemcon.risks()));
     }
 }

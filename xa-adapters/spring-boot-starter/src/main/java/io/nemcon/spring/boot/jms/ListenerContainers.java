@@ -5,6 +5,8 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_CONSUMER;
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_SESSION;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
@@ -17,8 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
@@ -27,6 +27,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.config.SimpleJmsListenerEndpoint;
+import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -43,8 +44,6 @@ import org.springframework.util.ReflectionUtils;
  * enlisted in each of them. With any other broker it receives in local transactions, as it does without Nemcon.
  */
 final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifecycle {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerContainers.class);
 
     private static final String TRANSACTED = "spring.jms.listener.session.transacted";
 
@@ -90,11 +89,10 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof DefaultMessageListenerContainer container) {
-            adapt(name, container, uncachedBeans.remove(name));
+            adapt(container, uncachedBeans.remove(name));
         } else if (bean instanceof DefaultJmsListenerContainerFactory factory) {
             DefaultMessageListenerContainer example = exampleOf(factory);
             adapt(
-                    name,
                     example,
                     isUncached(example),
                     new Setters(
@@ -115,39 +113,39 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
         return factory.createListenerContainer(endpoint);
     }
 
-    /** Adapts the containers of factories that are no beans, before they start. */
+    /** Adapts the containers of factories that are no beans, and checks all containers, before they start. */
     @Override
     public void start() {
         running = true;
+        ListenerRisks risks =
+                new ListenerRisks(RiskRegistry.of(beans.getBean(Nemcon.class).risks()), hasEnlistedBroker());
         for (JmsListenerEndpointRegistry registry :
                 beans.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
             for (String id : registry.getListenerContainerIds()) {
-                if (registry.getListenerContainer(id) instanceof DefaultMessageListenerContainer container
-                        && !container.isRunning()) {
-                    adapt(id, container, false);
-                    warnIfNotJoined(id, container);
+                if (registry.getListenerContainer(id) instanceof AbstractMessageListenerContainer container) {
+                    if (container instanceof DefaultMessageListenerContainer polling && !polling.isRunning()) {
+                        adapt(polling, false);
+                    }
+                    check(risks, id, container);
                 }
             }
         }
+        beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
+                .forEach((name, container) -> check(risks, name, container));
     }
 
-    /** Spring Boot gives a container only a JTA transaction manager, and there is none beside managers that join. */
-    private void warnIfNotJoined(String id, DefaultMessageListenerContainer container) {
-        if (container.getConnectionFactory() instanceof TransactionalConnectionFactory
-                && transactionManagerOf(container) == null
-                && beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
-                        .anyMatch(JoiningManagers::hasJoined)) {
-            LOG.warn(
-                    "the listener {} receives outside of transactions, as it does without Nemcon, so a message may be"
-                            + " redelivered after its work has committed. To make both atomic, give its container"
-                            + " factory one of the transaction managers that join",
-                    id);
-        }
+    private static void check(ListenerRisks risks, String id, AbstractMessageListenerContainer container) {
+        PlatformTransactionManager manager =
+                container instanceof DefaultMessageListenerContainer polling ? transactionManagerOf(polling) : null;
+        risks.check(
+                id,
+                container,
+                manager,
+                manager instanceof ListenerTransactions || (manager != null && beginsJta(manager)));
     }
 
-    private void adapt(String name, DefaultMessageListenerContainer container, boolean uncached) {
+    private void adapt(DefaultMessageListenerContainer container, boolean uncached) {
         adapt(
-                name,
                 container,
                 uncached,
                 new Setters(
@@ -158,7 +156,7 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     }
 
     /** @param uncached whether the application itself has asked for a consumer for each message */
-    private void adapt(String name, DefaultMessageListenerContainer container, boolean uncached, Setters set) {
+    private void adapt(DefaultMessageListenerContainer container, boolean uncached, Setters set) {
         PlatformTransactionManager manager = transactionManagerOf(container);
         ConnectionFactory connections = container.getConnectionFactory();
         boolean topic = container.isPubSubDomain() || container.getDestination() instanceof Topic;
@@ -170,7 +168,7 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
                 set.transactions().accept(new ListenerTransactions(manager));
             }
         } else if (manager instanceof JtaTransactionManager jta && connections != null) {
-            adaptWithoutXa(name, container, topic, uncached, set, jta, connections);
+            adaptWithoutXa(container, topic, uncached, set, jta, connections);
         }
     }
 
@@ -181,7 +179,6 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     }
 
     private void adaptWithoutXa(
-            String name,
             DefaultMessageListenerContainer container,
             boolean topic,
             boolean uncached,
@@ -197,23 +194,10 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
         if (keepsSession || (mayBeTopic && (ignoresId || !container.isSubscriptionDurable()))) {
             set.transactions().accept(null);
             set.cacheLevel().accept(CACHE_CONSUMER);
-            LOG.warn(
-                    "the listeners of {} receive in local transactions, as they do without Nemcon, so a message may be"
-                            + " redelivered after its work has committed. To make both atomic, give them a bean that is"
-                            + " an XAConnectionFactory, without a wrapper, instead of {}",
-                    name,
-                    connections);
             return;
         }
         set.transactions().accept(new ListenerTransactions(jta));
-        if (uncached || hasEnlistedBroker()) {
-            LOG.warn(
-                    "the listeners of {} create a consumer for each message, so they do not keep the order, message"
-                            + " groups, exclusive consumers or redelivery delays. Leave their cache level at its default,"
-                            + " and give them a bean that is an XAConnectionFactory, without a wrapper, instead of {}",
-                    name,
-                    connections);
-        } else {
+        if (!uncached && !hasEnlistedBroker()) {
             set.connections().accept(LateAcknowledgements.around(connections));
             set.cacheLevel().accept(CACHE_CONSUMER);
         }

@@ -5,6 +5,8 @@ import static org.mockito.Mockito.mock;
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_CONSUMER;
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_NONE;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
@@ -13,11 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -29,7 +28,6 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** The settings of containers that do not come from Spring Boot's factory. None of them is started. */
-@ExtendWith(OutputCaptureExtension.class)
 class ListenerContainersTest {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -73,7 +71,7 @@ class ListenerContainersTest {
     }
 
     @Test
-    void aContainerBeanKeepsItsConsumerUnlessItAsksNotToOrItsFactoryIsUnknown(CapturedOutput log) {
+    void aContainerBeanKeepsItsConsumerUnlessItAsksNotToOrItsFactoryIsUnknown() {
         runner.withUserConfiguration(Containers.class).run(context -> {
             Map<String, DefaultMessageListenerContainer> containers =
                     context.getBeansOfType(DefaultMessageListenerContainer.class);
@@ -85,7 +83,12 @@ class ListenerContainersTest {
             assertThat(List.of("uncached", "wrapped"))
                     .map(containers::get)
                     .allMatch(container -> container.getCacheLevel() == CACHE_NONE);
-            assertThat(log).contains("the listeners of wrapped create a consumer for each message");
+            assertThat(context.getBean(Nemcon.class).risks().list())
+                    .singleElement()
+                    .satisfies(risk -> {
+                        assertThat(risk.kind()).isEqualTo(RiskKind.CONSUMER_PER_TRANSACTION);
+                        assertThat(risk.detail()).contains("The listener wrapped creates a consumer for each message");
+                    });
         });
     }
 
@@ -115,12 +118,16 @@ class ListenerContainersTest {
     }
 
     @Test
-    void aListenerWithoutAManagerIsReportedWhereManagersJoin(CapturedOutput log) {
+    void aListenerWithoutAManagerIsReportedWhereManagersJoin() {
         runner.withUserConfiguration(OwnManager.class)
                 .withPropertyValues("nemcon.transaction-managers=join")
                 .run(context -> {
                     assertThat(context).hasNotFailed();
-                    assertThat(log).contains("the listener shipping receives outside of transactions");
+                    assertThat(context.getBean(Nemcon.class).risks().list())
+                            .filteredOn(risk -> risk.kind() == RiskKind.LISTENER_OUTSIDE_TRANSACTION)
+                            .singleElement()
+                            .satisfies(risk -> assertThat(risk.detail())
+                                    .contains("The listener shipping receives outside of transactions"));
                 });
     }
 }

@@ -1,0 +1,173 @@
+package io.nemcon.boot.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.jms.JmsTransactionsAutoConfiguration;
+import jakarta.jms.ConnectionFactory;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.activemq.ActiveMQXAConnectionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.connection.SingleConnectionFactory;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** What {@code nemcon.risks=refuse} stops and lets through, with ActiveMQ Classic's factories with and without XA. */
+class BrokerRisksIT {
+
+    private static Broker broker;
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    NemconAutoConfiguration.class, JmsTransactionsAutoConfiguration.class, JmsAutoConfiguration.class))
+            .withPropertyValues(
+                    "nemcon.in-memory=true", "nemcon.risks=refuse", "spring.jms.template.receive-timeout=200ms");
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        broker = new Broker.Classic(folder);
+        broker.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        broker.stop();
+    }
+
+    private ApplicationContextRunner withoutXa() {
+        return application.withBean(
+                "broker", ConnectionFactory.class, () -> new CachingConnectionFactory(broker.client()));
+    }
+
+    private ApplicationContextRunner withXa() {
+        return application.withBean(
+                "broker", ActiveMQXAConnectionFactory.class, () -> new ActiveMQXAConnectionFactory(broker.url));
+    }
+
+    private static void inTransaction(ApplicationContext context, Runnable work) {
+        new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                .executeWithoutResult(tx -> work.run());
+    }
+
+    private static List<Risk> risksOf(ApplicationContext context) {
+        return context.getBean(Nemcon.class).risks().list();
+    }
+
+    @Test
+    void aTemplateWithoutXaSendsNothingInATransaction() {
+        withoutXa().run(context -> {
+            JmsTemplate template = context.getBean(JmsTemplate.class);
+
+            assertThatExceptionOfType(UnexpectedRollbackException.class)
+                    .isThrownBy(() -> inTransaction(context, () -> assertThatExceptionOfType(RiskRefusedException.class)
+                            .isThrownBy(() -> template.convertAndSend("refused", "an order"))));
+
+            assertThat(template.receive("refused")).isNull();
+            assertThat(risksOf(context))
+                    .extracting(Risk::kind, Risk::subject)
+                    .containsExactly(tuple(RiskKind.BROKER_WITHOUT_XA, "jmsTemplate"));
+        });
+    }
+
+    @Test
+    void aTemplateWithoutXaSendsAsBeforeIfRisksAreOnlyReported() {
+        withoutXa().withPropertyValues("nemcon.risks=warn").run(context -> {
+            JmsTemplate template = context.getBean(JmsTemplate.class);
+
+            inTransaction(context, () -> template.convertAndSend("reported", "an order"));
+
+            template.setReceiveTimeout(30_000);
+            assertThat(template.receiveAndConvert("reported")).isEqualTo("an order");
+            assertThat(risksOf(context)).extracting(Risk::kind).containsExactly(RiskKind.BROKER_WITHOUT_XA);
+        });
+    }
+
+    @Test
+    void aTemplateWithoutXaMayBrowseInATransactionAndSendAfterItsCommit() {
+        withoutXa().run(context -> {
+            JmsTemplate template = context.getBean(JmsTemplate.class);
+
+            inTransaction(context, () -> {
+                template.browse("later", (session, browser) -> browser.getQueue());
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        template.convertAndSend("later", "an order");
+                    }
+                });
+            });
+
+            template.setReceiveTimeout(30_000);
+            assertThat(template.receiveAndConvert("later")).isEqualTo("an order");
+            assertThat(risksOf(context)).isEmpty();
+        });
+    }
+
+    static class WrappedTemplate {
+
+        @Bean
+        JmsTemplate jmsTemplate(ConnectionFactory broker) {
+            return new JmsTemplate(new SingleConnectionFactory(broker));
+        }
+    }
+
+    @Test
+    void aWrapperAroundAFactoryWithXaIsNoRisk() {
+        withXa().withUserConfiguration(WrappedTemplate.class).run(context -> {
+            inTransaction(context, () -> context.getBean(JmsTemplate.class).convertAndSend("wrapped", "an order"));
+
+            assertThat(risksOf(context)).isEmpty();
+        });
+    }
+
+    record DirectSender(ConnectionFactory connections) {}
+
+    @Test
+    void aFactoryWithoutXaThatABeanUsesDirectlyIsListedAsNotChecked() {
+        withoutXa().withBean(DirectSender.class).run(context -> assertThat(risksOf(context))
+                .extracting(Risk::key, Risk::status)
+                .containsExactly(tuple("broker-without-xa:broker", Risk.Status.NOT_CHECKED)));
+        withXa().withBean(DirectSender.class)
+                .run(context -> assertThat(risksOf(context)).isEmpty());
+    }
+
+    static class Shipping {
+
+        @JmsListener(destination = "shipments")
+        void ship(String order) {}
+    }
+
+    @Test
+    void aListenerStartsOnlyWithXaOrIfItsRiskIsAccepted() {
+        withoutXa().withBean(Shipping.class).run(context -> assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("refused risk " + RiskKind.LISTENER_OUTSIDE_TRANSACTION.id() + ":shipments"));
+        withoutXa()
+                .withBean(Shipping.class)
+                .withPropertyValues("nemcon.accepted-risks=listener-outside-transaction:shipments")
+                .run(context -> assertThat(context).hasNotFailed());
+        withXa().withBean(Shipping.class)
+                .run(context -> assertThat(risksOf(context)).isEmpty());
+    }
+}
