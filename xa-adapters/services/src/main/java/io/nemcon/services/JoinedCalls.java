@@ -4,6 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.context.TransactionContext;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the calls that a service receives part of their callers' transactions. Immutable. */
@@ -63,5 +64,13 @@ public final class JoinedCalls {
             @Nullable String header, @Nullable String number, @Nullable String participants, String target) {
         NumberedCall call = NumberedCall.parse(header, number);
         return call == null ? join(header) : propagation.joinOnce(call, target, participants);
+    }
+
+    /**
+     * Like {@link #join(String)}, for a call that every instance of the service is meant to serve; see {@link
+     * Propagation#joinBroadcast}.
+     */
+    public JoinedScope joinBroadcast(String header) {
+        return propagation.joinBroadcast(TransactionContext.parse(header));
     }
 }

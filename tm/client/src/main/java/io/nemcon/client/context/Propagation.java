@@ -1,6 +1,7 @@
 package io.nemcon.client.context;
 
 import io.nemcon.node.host.Host;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,17 +11,21 @@ import org.jspecify.annotations.Nullable;
  * others have joined.
  *
  * <pre>{@code
- * // the process that calls
- * request.setHeader(TransactionContext.HEADER, nemcon.propagation().require().toHeader());
+ * // the process that calls; PropagatingHttpClient and the other client integrations do this
+ * ServiceCall call = nemcon.propagation().beginCall();
+ * call.forEachHeader(request::setHeader);
+ * ... // sends the request
+ * call.repliedOverHttp("stock", "POST", status, reply.getHeader(Receipt.HEADER));
  *
- * // the process that is called
- * try (JoinedScope joined = nemcon.propagation().joinRequired(request.getHeader(TransactionContext.HEADER))) {
+ * // the process that is called; Nemcon's filters do this
+ * try (JoinedScope joined = nemcon.propagation().joinRequired(request::getHeader, "POST /take")) {
  *     try {
  *         ... // databases used here are part of the caller's transaction
  *     } catch (Throwable failed) {
  *         joined.setRollbackOnly(); // or the caller could commit what was done before the failure
  *         throw failed;
  *     }
+ *     ... // sends joined.receipt(), unless that is null, in the header Receipt.HEADER
  * }
  * }</pre>
  */
@@ -68,6 +73,9 @@ public interface Propagation {
      * Joins a transaction: the calling thread works in it until the scope is closed. The first time in this process
      * this blocks for one entry of the group's log.
      *
+     * <p>Use it for further threads of a call. If a process writes in a transaction that it has joined only in this way,
+     * that is the risk {@code unnumbered-call}.
+     *
      * @throws JoinRefusedException if the transaction has ended, or the group refuses it or does not answer
      * @throws IllegalStateException if the thread has another transaction
      */
@@ -93,6 +101,14 @@ public interface Propagation {
      */
     default JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
         return joinOnce(call, target);
+    }
+
+    /**
+     * Like {@link #join}, for a call that every instance of the service is meant to serve, so that it can't have a
+     * number. Its caller must not repeat it, and has to roll back unless all instances have answered.
+     */
+    default JoinedScope joinBroadcast(TransactionContext context) {
+        return join(context);
     }
 
     /**
@@ -146,7 +162,22 @@ public interface Propagation {
     }
 
     /**
-     * Like {@link #joinRequired}, but accepts requests without a header. Their work is not part of a caller's
+     * Joins the transaction of a request with all of Nemcon's headers: like {@link #joinOnce(NumberedCall, String,
+     * String)} if the call has a number, and otherwise like {@link #joinRequired(String)}.
+     *
+     * @param headers returns the request's header of a name, or null
+     * @param target what is called, such as {@code POST /take}
+     */
+    default JoinedScope joinRequired(Function<String, @Nullable String> headers, String target) {
+        String header = headers.apply(TransactionContext.HEADER);
+        NumberedCall call = NumberedCall.parse(header, headers.apply(NumberedCall.HEADER));
+        return call == null
+                ? joinRequired(header)
+                : joinOnce(call, target, headers.apply(ServiceCall.PARTICIPANTS_HEADER));
+    }
+
+    /**
+     * Like {@link #joinRequired(String)}, but accepts requests without a header. Their work is not part of a caller's
      * transaction.
      */
     default JoinedScope joinIfPresent(@Nullable String header) {

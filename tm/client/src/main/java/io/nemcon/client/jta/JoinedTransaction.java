@@ -1,14 +1,29 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * A transaction that another process began and this process has joined. Threads may work in it and mark it for
  * rollback, but not commit or roll it back.
  */
 final class JoinedTransaction extends NemconTransaction {
+
+    /** Matches a lock's name from its first separator or digit on, which usually is the id of a row. */
+    private static final Pattern VARIABLE_PART = Pattern.compile("[^\\p{L}._-].*", Pattern.DOTALL);
+
+    private final Environment environment;
+
+    /** Whether a call has come that Nemcon watches for repeats and lost replies: a numbered one, or a broadcast. */
+    private volatile boolean hasWatchedCall;
 
     JoinedTransaction(
             Gtrid gtrid,
@@ -18,6 +33,39 @@ final class JoinedTransaction extends NemconTransaction {
             Environment environment,
             Function<TransactionParts, Terminator> terminatorFactory) {
         super(gtrid, session, joinIndex, deadline, environment, terminatorFactory);
+        this.environment = environment;
+    }
+
+    /** Notes a numbered call or a broadcast. Threads that join without a number may then be continuing its work. */
+    void onWatchedCall() {
+        hasWatchedCall = true;
+    }
+
+    @Override
+    void checkRisksOfChange() throws SQLException {
+        RiskRegistry risks = environment.risks();
+        if (!hasWatchedCall) {
+            risks.checkStatement(
+                    RiskKind.UNNUMBERED_CALL,
+                    "",
+                    "This process writes in a transaction that it has joined without the header " + NumberedCall.HEADER
+                            + ". The caller has to send the headers of Propagation.beginCall, and the service has to"
+                            + " join with joinOnce or one of Nemcon's filters");
+        }
+        checkThreadLocks(environment.threadLocks().ofThisThread());
+        checkThreadLocks(environment.threadLocks().keptBy(gtrid())); // JPA writes after the method has unlocked.
+    }
+
+    private void checkThreadLocks(List<LockClaim> claims) throws SQLException {
+        for (LockClaim claim : claims) {
+            String name = claim.acquire().wants().get(0).lock().value();
+            environment
+                    .risks()
+                    .checkStatement(
+                            RiskKind.THREAD_LOCK_IN_SERVICE,
+                            VARIABLE_PART.matcher(name).replaceFirst(""),
+                            "The lock " + name + " was taken for a thread that writes in a joined transaction");
+        }
     }
 
     @Override

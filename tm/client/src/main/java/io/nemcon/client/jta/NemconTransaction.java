@@ -4,10 +4,12 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
+import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.metrics.TransactionMetrics;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.BranchId;
@@ -80,6 +82,9 @@ public class NemconTransaction implements Transaction {
 
     /** Whether the transaction was propagated to other processes, which may have joined it. */
     private volatile boolean propagated;
+
+    /** The resources in which processes without a service name have written, according to the latest incoming call. */
+    private volatile List<ResourceName> writtenByUnnamedServices = List.of();
 
     /**
      * Creates a transaction that began in this process, or that this process has joined.
@@ -298,6 +303,13 @@ public class NemconTransaction implements Transaction {
     public boolean enlistResource(XAResource resource) throws RollbackException, SystemException {
         Objects.requireNonNull(resource, "resource");
         requireOpen("a resource can't be enlisted");
+        if (resource instanceof NamedXa named && named.isBroker()) {
+            try {
+                checkRisksOfChange();
+            } catch (SQLException refused) {
+                context.setRollbackOnly("the use of a broker was refused", refused);
+            }
+        }
         throwIfRollbackOnly();
         try {
             onPossibleWrite(true); // What is done with an XAResource is not seen.
@@ -344,6 +356,7 @@ public class NemconTransaction implements Transaction {
         context.requireActive();
         if (!hasBranchOf(resource)) {
             environment.risks().requireUsable(resource.value());
+            checkNotWrittenByUnnamedService(resource);
         }
         Branch branch;
         try {
@@ -364,6 +377,29 @@ public class NemconTransaction implements Transaction {
         return branch;
     }
 
+    void setWrittenByUnnamedServices(List<ResourceName> resources) {
+        writtenByUnnamedServices = resources;
+    }
+
+    private void checkNotWrittenByUnnamedService(ResourceName resource) throws SQLException {
+        if (!writtenByUnnamedServices.contains(resource)) {
+            return;
+        }
+        try {
+            environment
+                    .risks()
+                    .checkStatement(
+                            RiskKind.SHARED_DATABASE,
+                            resource.value(),
+                            "A process with another client name has written in the resource " + resource + " in the"
+                                    + " same transaction. If both are instances of one service, give them the same name"
+                                    + " with propagation().setServiceName() or spring.application.name");
+        } catch (SQLException refused) {
+            context.setRollbackOnly("the use of " + resource + " was refused", refused);
+            throw refused;
+        }
+    }
+
     private boolean hasBranchOf(ResourceName resource) {
         for (Enlistment enlisted : branches.all()) {
             if (enlisted.resource().equals(resource)) {
@@ -382,6 +418,13 @@ public class NemconTransaction implements Transaction {
                 writeCounts = counts;
             }
             return counts;
+        }
+    }
+
+    /** Throws if a write of the calling thread in this transaction is a risk that is refused. Cheap. */
+    void checkRisksOfChange() throws SQLException {
+        if (!context.servesCalls()) {
+            environment.risks().writes().beforeWriteInOwnTransaction();
         }
     }
 
@@ -575,9 +618,7 @@ public class NemconTransaction implements Transaction {
         @Override
         public void beforeChange() throws SQLException {
             try {
-                if (!servesCalls()) {
-                    environment.risks().writes().beforeWriteInOwnTransaction();
-                }
+                checkRisksOfChange();
             } catch (SQLException refused) {
                 setRollbackOnly("a write was refused", refused);
                 throw refused;

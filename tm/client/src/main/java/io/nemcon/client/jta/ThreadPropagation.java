@@ -21,13 +21,9 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Propagates the transactions of this process's threads to other processes, and joins theirs. Thread-safe. */
 final class ThreadPropagation implements Propagation {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ThreadPropagation.class);
 
     private final Environment environment;
     private final Duration closeTimeout;
@@ -118,7 +114,7 @@ final class ThreadPropagation implements Propagation {
     }
 
     @Override
-    public JoinedScope join(TransactionContext context) {
+    public ThreadScope join(TransactionContext context) {
         ServedCall before = servedCall.get();
         ThreadScope scope = enterTransaction(context, before == null ? ServedCall.UNNUMBERED : before, null);
         if (scope.transaction().outgoingCalls().hasServedNumberedCall()) {
@@ -162,7 +158,7 @@ final class ThreadPropagation implements Propagation {
     @Override
     public JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
         List<Participant> known = ServiceCall.parseParticipants(participants, call);
-        rejectIfWrongInstance(call.context().gtrid(), known);
+        List<Participant> others = rejectIfWrongInstance(call.context().gtrid(), known);
         ServedCall served = new ServedCall(call.context().gtrid(), call.number(), target);
         ThreadScope scope;
         if (served.equals(servedCall.get())) {
@@ -173,6 +169,19 @@ final class ThreadPropagation implements Propagation {
             scope = lockCallAndEnterTransaction(call, served);
         }
         scope.setServedCall(call, known);
+        scope.transaction().setWrittenByUnnamedServices(writtenByUnnamedServices(others));
+        return asWatchedCall(scope);
+    }
+
+    @Override
+    public JoinedScope joinBroadcast(TransactionContext context) {
+        return asWatchedCall(join(context));
+    }
+
+    private static JoinedScope asWatchedCall(ThreadScope scope) {
+        if (scope.transaction() instanceof JoinedTransaction joined) {
+            joined.onWatchedCall();
+        }
         return scope;
     }
 
@@ -184,8 +193,10 @@ final class ThreadPropagation implements Propagation {
     /**
      * Refuses a call that belongs to another instance of this service. Runs before the coordinator learns of
      * the call, so that the caller can send it elsewhere.
+     *
+     * @return the participants other than this process
      */
-    private void rejectIfWrongInstance(Gtrid gtrid, List<Participant> known) {
+    private List<Participant> rejectIfWrongInstance(Gtrid gtrid, List<Participant> known) {
         SessionId self = sessionIn(gtrid);
         if (self == null) {
             joinedTransactions.requireNotDraining(gtrid);
@@ -196,18 +207,19 @@ final class ThreadPropagation implements Propagation {
         if (others.stream().anyMatch(identity::isWritingInstance)) {
             throw JoinRefusals.wrongInstance(gtrid, identity);
         }
-        others.forEach(other -> identity.resourceSharedWithUnnamedService(other).ifPresent(this::warnOfSharedResource));
+        return others;
     }
 
-    private void warnOfSharedResource(ResourceName resource) {
-        if (environment.warnings().isFirstOccurrence("shared resource " + resource)) {
-            LOG.warn(
-                    "A process with another client name uses the resource {} in the same transaction, and the two do"
-                            + " not see each other's changes. Call propagation().setServiceName() in both, or set"
-                            + " spring.application.name: to the same name if they are instances of one service, and"
-                            + " otherwise to different names. This is logged once for each resource",
-                    resource);
-        }
+    /**
+     * Returns the resources in which a process without a service name has written. That may be another instance of this
+     * service, which can't be recognized as one.
+     */
+    private List<ResourceName> writtenByUnnamedServices(List<Participant> others) {
+        ServiceIdentity identity = environment.identity();
+        return others.stream()
+                .flatMap(other -> identity.resourceSharedWithUnnamedService(other).stream()
+                        .filter(resource -> identity.hashesOfDatabase(resource).anyMatch(other.written()::contains)))
+                .toList();
     }
 
     private ThreadScope admitCallAndEnterTransaction(NumberedCall call, ServedCall served) {

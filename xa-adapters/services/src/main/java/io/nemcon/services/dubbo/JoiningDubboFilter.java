@@ -72,7 +72,10 @@ public final class JoiningDubboFilter implements Filter {
                 RpcContext.getServerAttachment()::removeAttachment); // or further calls would send them
         JoinedScope scope;
         try {
-            scope = joined.join(header, number, participants, call);
+            // Only a broadcast has the other attachments of a numbered call, but no number.
+            scope = header != null && participants != null && number == null
+                    ? joined.joinBroadcast(header)
+                    : joined.join(header, number, participants, call);
         } catch (JoinRefusedException refusal) {
             return refused(
                     call + " is refused: " + refusal.getMessage(),

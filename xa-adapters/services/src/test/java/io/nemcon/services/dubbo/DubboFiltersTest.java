@@ -2,10 +2,16 @@ package io.nemcon.services.dubbo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.Propagation;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.testkit.OneLedger;
@@ -119,6 +125,24 @@ class DubboFiltersTest extends OneLedger {
                     .isEqualTo("taken");
         }
         assertThat(rollsBack()).isFalse();
+    }
+
+    @Test
+    void aServiceTellsABroadcastFromACallThatLacksItsNumber() {
+        Propagation ofService = mock(Propagation.class, delegatesTo(NEMCON.propagation()));
+        Nemcon nemcon = mock(Nemcon.class);
+        when(nemcon.propagation()).thenReturn(ofService);
+        joining.setNemconJoinedCalls(JoinedCalls.required(nemcon));
+
+        call.setAttachment(
+                TransactionContext.HEADER, NEMCON.propagation().require().toHeader());
+        joining.invoke(next(DubboFiltersTest::done), call);
+        verify(ofService, never()).joinBroadcast(any());
+
+        parameters = "cluster=broadcast";
+        propagating.invoke(next(DubboFiltersTest::done), call);
+        joining.invoke(next(DubboFiltersTest::done), call);
+        verify(ofService).joinBroadcast(any());
     }
 
     private record Answers(List<String> heard) implements StreamObserver<String> {

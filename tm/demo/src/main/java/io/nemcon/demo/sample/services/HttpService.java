@@ -1,6 +1,5 @@
 package io.nemcon.demo.sample.services;
 
-import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.nemcon.client.Nemcon;
@@ -13,7 +12,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
@@ -39,12 +37,10 @@ final class HttpService implements AutoCloseable {
     }
 
     /** Starts to listen on the loopback address. */
-    static HttpService start(String path, RequestHandler work, List<Filter> filters) throws IOException {
+    static HttpService start(String path, RequestHandler work) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         HttpService service = new HttpService(server);
-        server.createContext(path, exchange -> answer(exchange, work))
-                .getFilters()
-                .addAll(filters);
+        server.createContext(path, exchange -> answer(exchange, work));
         server.setExecutor(service.threads);
         server.start();
         return service;
@@ -59,18 +55,16 @@ final class HttpService implements AutoCloseable {
             reply(exchange, OK, work.answer(exchange));
         } catch (ServiceException refused) {
             reply(exchange, refused.status(), String.valueOf(refused.getMessage()));
-            throw new IOException(refused); // so that the filter marks the transaction for rollback
         } catch (SQLException | IOException failed) {
             LOG.warn("{} failed", exchange.getRequestURI(), failed);
             reply(exchange, INTERNAL_ERROR, String.valueOf(failed.getMessage()));
-            throw new IOException(failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException(interrupted);
         }
     }
 
-    static void reply(HttpExchange exchange, int status, String text) throws IOException {
+    private static void reply(HttpExchange exchange, int status, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);

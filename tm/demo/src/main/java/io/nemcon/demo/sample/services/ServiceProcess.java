@@ -1,6 +1,5 @@
 package io.nemcon.demo.sample.services;
 
-import com.sun.net.httpserver.Filter;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.demo.sample.stage.SampleConfig;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
@@ -54,7 +52,6 @@ public final class ServiceProcess {
 
     private static HttpService start(String kind, Nemcon nemcon, DataSource database, SampleConfig config)
             throws IOException {
-        List<Filter> joined = List.of(new JoinFilter(nemcon.propagation()));
         return switch (kind) {
             case "order" ->
                 HttpService.start(
@@ -64,10 +61,11 @@ public final class ServiceProcess {
                                 database,
                                 Arrays.stream(config.callees().split(","))
                                         .filter(address -> !address.isEmpty())
-                                        .toList()),
-                        List.of());
-            case "stock" -> HttpService.start("/take", new StockService(database), joined);
-            case "payment" -> HttpService.start("/pay", new PaymentService(database), joined);
+                                        .toList()));
+            case "stock" ->
+                HttpService.start("/take", new JoiningHandler(nemcon.propagation(), new StockService(database)));
+            case "payment" ->
+                HttpService.start("/pay", new JoiningHandler(nemcon.propagation(), new PaymentService(database)));
             default -> throw new IllegalArgumentException("unknown service " + kind + ": use order, stock or payment");
         };
     }

@@ -1,13 +1,14 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
@@ -23,8 +24,6 @@ record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.@Nullable Per
         implements SmartInitializingSingleton {
 
     static final String PROPERTY = "nemcon.services.persistence-context";
-
-    private static final Logger LOG = LoggerFactory.getLogger(JpaFlushCheck.class);
 
     @Override
     public void afterSingletonsInstantiated() {
@@ -44,12 +43,15 @@ record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.@Nullable Per
         if (scope == ServicesProperties.PersistenceContext.TRANSACTION) {
             beans.getBeansOfType(EntityManagerFactory.class).forEach(JpaFlushCheck::refuseRouter);
         } else if (scope == null) {
-            LOG.warn(
-                    "In joined requests, JPA writes its changes and runs BEFORE_COMMIT listeners at the end of each"
-                            + " outermost @Transactional method, as it does without Nemcon. Later changes of entities"
-                            + " are not written. Set {} to 'method' to confirm that, or to 'transaction' to keep"
-                            + " entities managed until the caller commits, as in one process.",
-                    PROPERTY);
+            RiskRegistry.of(beans.getBean(Nemcon.class).risks())
+                    .check(
+                            RiskKind.JOINED_PERSISTENCE_CONTEXT,
+                            "",
+                            "In joined requests, JPA writes its changes and runs BEFORE_COMMIT listeners at the end of"
+                                    + " each outermost @Transactional method, as it does without Nemcon. Later changes of"
+                                    + " entities are not written. Set " + PROPERTY
+                                    + " to 'method' to confirm that, or to"
+                                    + " 'transaction' to keep entities managed until the caller commits, as in one process");
         }
     }
 

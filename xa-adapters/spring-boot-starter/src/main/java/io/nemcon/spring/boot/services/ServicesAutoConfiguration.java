@@ -1,6 +1,8 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
@@ -11,8 +13,6 @@ import io.nemcon.spring.boot.joined.SynchronizationOpener;
 import io.nemcon.spring.boot.services.ServicesProperties.Join;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -45,8 +45,6 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 @Import({CalledServicesConfiguration.class, CallingConfiguration.class})
 public class ServicesAutoConfiguration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServicesAutoConfiguration.class);
-
     /** Instances may have client names of their own, but they share the name by which load balancers find them. */
     @Bean
     @Lazy(false)
@@ -66,9 +64,11 @@ public class ServicesAutoConfiguration {
 
     @Bean
     UnjoinedCalls nemconUnjoinedCalls(Nemcon nemcon, Environment environment) {
-        return new UnjoinedCalls(
-                nemcon.propagation(),
+        UnjoinedCalls calls = new UnjoinedCalls(
+                nemcon,
                 Binder.get(environment).bind("nemcon.services.join", Join.class).isBound());
+        nemcon.propagation().addJoinListener(calls);
+        return calls;
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -194,13 +194,18 @@ public class ServicesAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @Conditional(RequestsJoin.class)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    @Lazy(false)
     static class ReactiveServers {
 
-        ReactiveServers() {
-            LOG.warn("nemcon.services.join has no effect on the HTTP requests of this application, because WebFlux"
-                    + " handles them: their work commits independently, even if they carry a transaction."
-                    + " Handle them with Spring MVC, or join with nemcon.propagation() on the thread that does"
-                    + " the work");
+        ReactiveServers(Nemcon nemcon) {
+            RiskRegistry.of(nemcon.risks())
+                    .check(
+                            RiskKind.UNJOINED_REQUEST,
+                            "webflux",
+                            "nemcon.services.join has no effect on the HTTP requests of this application, because"
+                                    + " WebFlux handles them. Handle them with Spring MVC. If only gRPC or Dubbo calls"
+                                    + " carry transactions, or you join with nemcon.propagation() on the thread that"
+                                    + " does the work, accept the risk");
         }
     }
 

@@ -1,18 +1,39 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.JoinListener;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.Receipt;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.risk.RiskKind;
+import jakarta.transaction.SystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles calls that carry a transaction which the starter is not configured to join. Their replies say so. If {@code
  * nemcon.services.join} is not set at all, it may have been forgotten, so a call that may write gets no connection
- * unless the application joins by itself. Immutable.
+ * unless the application joins by itself. Any other write of such a call is a risk. Thread-safe.
  */
-record UnjoinedCalls(Propagation propagation, boolean deliberate) {
+final class UnjoinedCalls implements JoinListener {
+
+    private final Nemcon nemcon;
+    private final WriteChecks writes;
+    private final boolean deliberate;
+
+    /** Ends the suspicion of the call that each thread serves. Not static, because each client has its own. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<WriteChecks.@Nullable Scope> suspicions = new ThreadLocal<>();
+
+    /** @param deliberate whether {@code nemcon.services.join} is set */
+    UnjoinedCalls(Nemcon nemcon, boolean deliberate) {
+        this.nemcon = nemcon;
+        this.writes = RiskRegistry.of(nemcon.risks()).writes();
+        this.deliberate = deliberate;
+    }
 
     /** Returns the receipt for the reply, unless a filter that joins replaces it; null if the call has no number. */
     static @Nullable String receiptFor(@Nullable String header, @Nullable String number) {
@@ -24,8 +45,50 @@ record UnjoinedCalls(Propagation propagation, boolean deliberate) {
         }
     }
 
+    /**
+     * Makes each write of the calling thread a risk, until it joins a transaction or the result is closed.
+     *
+     * @param subject names the call, without parts that differ from one call to the next
+     */
+    WriteChecks.Scope suspectWrites(String subject, String call) {
+        if (hasTransaction()) {
+            return () -> {}; // An earlier filter has joined, or a test calls on the thread of its transaction.
+        }
+        suspicions.set(writes.suspect(
+                RiskKind.UNJOINED_REQUEST,
+                subject,
+                call + " was called in a transaction and writes, but nemcon.services.join and join-paths do not"
+                        + " make it join"));
+        return this::endSuspicion;
+    }
+
+    /** A joined call may well write beside its caller's transaction, as with {@code REQUIRES_NEW}. */
+    @Override
+    public Runnable joined() {
+        endSuspicion();
+        return () -> {};
+    }
+
+    private void endSuspicion() {
+        WriteChecks.Scope suspicion = suspicions.get();
+        suspicions.remove();
+        if (suspicion != null) {
+            suspicion.close();
+        }
+    }
+
+    private boolean hasTransaction() {
+        try {
+            return nemcon.propagation().isJoined()
+                    || nemcon.transactionManager().getTransaction() != null;
+        } catch (SystemException unknown) {
+            throw new IllegalStateException("the thread's transaction is not known", unknown);
+        }
+    }
+
     /** Returns the scope in which to serve a call that may write. */
     JoinedScope guard(String call) {
+        Propagation propagation = nemcon.propagation();
         return deliberate || propagation.isJoined()
                 ? propagation.joinIfPresent(null)
                 : propagation.refuseWorkUntilJoined(

@@ -11,6 +11,7 @@ import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.internal.WriteChecks;
 
 /** Applies {@link UnjoinedCalls} to gRPC calls. */
 record UnjoinedGrpcCalls(UnjoinedCalls calls) implements ServerInterceptor {
@@ -43,8 +44,9 @@ record UnjoinedGrpcCalls(UnjoinedCalls calls) implements ServerInterceptor {
             @Override
             @SuppressWarnings("try") // the scope only has to be closed
             public void onHalfClose() {
-                try (JoinedScope guarded =
-                        calls.guard(call.getMethodDescriptor().getFullMethodName())) {
+                String method = call.getMethodDescriptor().getFullMethodName();
+                try (WriteChecks.Scope suspected = calls.suspectWrites(method.replace('/', ':'), method);
+                        JoinedScope guarded = calls.guard(method)) {
                     super.onHalfClose();
                 }
             }
