@@ -5,7 +5,7 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -13,7 +13,11 @@ import org.springframework.util.ClassUtils;
 final class ConfigurationRisks {
     private static final String TEST_SUPPORT = "org.springframework.test.context.TestContext";
 
-    ConfigurationRisks(Nemcon nemcon, NemconProperties properties, Environment environment, ListableBeanFactory beans) {
+    ConfigurationRisks(
+            Nemcon nemcon,
+            NemconProperties properties,
+            Environment environment,
+            ConfigurableListableBeanFactory beans) {
         if (properties.getRisks() == RiskPolicy.REFUSE && nemcon.risks().policy() != RiskPolicy.REFUSE) {
             throw new UnsafeBeanException(
                     "nemcon.risks is refuse, but the application's own Nemcon bean only warns of risks.",
@@ -26,7 +30,7 @@ final class ConfigurationRisks {
                 .ifAvailable(guess -> risks.report(RiskKind.AMBIGUOUS_PRIMARY_DATABASE, "", guess.detail()));
         boolean inMemory = nemcon.agentPort().isEmbedded()
                 && nemcon.agentPort().ledgerFolder().isEmpty();
-        if (inMemory && !ClassUtils.isPresent(TEST_SUPPORT, ConfigurationRisks.class.getClassLoader())) {
+        if (inMemory && !ClassUtils.isPresent(TEST_SUPPORT, beans.getBeanClassLoader())) {
             risks.report(RiskKind.IN_MEMORY_LEDGER, "", "the ledger is in memory, and this is not a test");
         }
         risks.requireNoneRefused();

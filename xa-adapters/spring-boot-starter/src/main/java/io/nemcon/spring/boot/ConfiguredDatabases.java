@@ -125,7 +125,7 @@ final class ConfiguredDatabases {
     }
 
     private HikariDataSource migrationPool(String resource, String prefix, DatabaseProperties wanted) {
-        HikariDataSource pool = plainPool(resource + "-migrations", prefix, wanted);
+        HikariDataSource pool = plainPool(new HikariDataSource(), resource + "-migrations", prefix, wanted);
         pool.setMinimumIdle(1);
         pool.setMaximumPoolSize(MIGRATION_CONNECTIONS);
         pool.setAutoCommit(true);
@@ -134,12 +134,12 @@ final class ConfiguredDatabases {
 
     /** Opens a pool that takes no part in transactions, such as that of a standby. */
     HikariDataSource openOutside(String name, String prefix) {
-        return closedLast.add(plainPool(name, prefix, propertiesOf(prefix)));
+        return closedLast.add(
+                plainPool(new UnenlistedDataSources(nemcon).newPool(name), name, prefix, propertiesOf(prefix)));
     }
 
     /** The pool connects when it is first used. */
-    private HikariDataSource plainPool(String name, String prefix, DatabaseProperties wanted) {
-        HikariDataSource pool = new HikariDataSource();
+    private HikariDataSource plainPool(HikariDataSource pool, String name, String prefix, DatabaseProperties wanted) {
         pool.setPoolName(name);
         configure(pool, prefix, wanted);
         wanted.getProperties().forEach(pool::addDataSourceProperty);

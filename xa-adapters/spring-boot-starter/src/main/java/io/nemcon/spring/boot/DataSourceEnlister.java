@@ -78,6 +78,21 @@ final class DataSourceEnlister {
         }
     }
 
+    /** Like {@link #enlist}, for a bean. One that stays outside of transactions is watched for their writes. */
+    DataSource enlistBean(DataSource bean, String name) {
+        DataSource enlisted = enlist(bean, name);
+        if (!excluded.contains(enlisted)
+                || enlisted instanceof DelegatingDataSource
+                || Router.of(enlisted) != null
+                || isEnlisted(enlisted)) {
+            return enlisted;
+        }
+        DataSource watched = new UnenlistedDataSources(nemcon).watch(enlisted, name);
+        excluded.add(watched);
+        known.put(watched, watched);
+        return watched;
+    }
+
     /** Whether the application has set {@code enlist=false} for it, or for the data source that it wraps. */
     boolean isExcluded(DataSource source) {
         return excluded.contains(source)

@@ -92,7 +92,7 @@ final class DataSourceProxies {
     }
 
     /** Druid's methods return its own class. JDBC calls go to the connection, and its others to Druid's behind it. */
-    private static @Nullable Object asInstanceOf(Class<?> type, @Nullable Object given) {
+    static @Nullable Object asInstanceOf(Class<?> type, @Nullable Object given) {
         if (type.isInstance(given) || !(given instanceof Connection connection)) {
             return given;
         }

@@ -127,7 +127,10 @@ public class NemconAutoConfiguration {
 
     @Bean
     ConfigurationRisks nemconConfigurationRisks(
-            Nemcon nemcon, NemconProperties properties, Environment environment, ListableBeanFactory beans) {
+            Nemcon nemcon,
+            NemconProperties properties,
+            Environment environment,
+            ConfigurableListableBeanFactory beans) {
         return new ConfigurationRisks(nemcon, properties, environment, beans);
     }
 

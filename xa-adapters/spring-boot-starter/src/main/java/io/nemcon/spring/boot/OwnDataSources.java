@@ -57,7 +57,7 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
             }
             return bean;
         }
-        DataSource enlisted = enlister().enlist(source, name);
+        DataSource enlisted = enlister().enlistBean(source, name);
         if (enlisted != source) {
             // its pool is closed after the client, so that open transactions can end
             beans.registerDependentBean(name, NemconAutoConfiguration.CLOSED_LAST);

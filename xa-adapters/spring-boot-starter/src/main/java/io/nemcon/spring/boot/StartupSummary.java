@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.node.GroupException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -18,6 +19,8 @@ import org.springframework.core.PriorityOrdered;
  */
 final class StartupSummary
         implements BeanPostProcessor, PriorityOrdered, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
+    private static final int INCIDENTS_MAX = 10;
+
     private final BeanFactory beans;
     private volatile @Nullable Nemcon client;
     private volatile boolean running;
@@ -72,8 +75,22 @@ final class StartupSummary
         if (event.getApplicationContext().getAutowireCapableBeanFactory() == beans) {
             refreshed = true;
             if (nemcon != null) {
-                RiskRegistry.of(nemcon.risks()).log().summarize(List.of());
+                RiskRegistry.of(nemcon.risks()).log().summarize(openIncidents(nemcon));
             }
+        }
+    }
+
+    /** A group's incidents concern all its applications, and its operators are told of them. */
+    private static List<String> openIncidents(Nemcon nemcon) {
+        try {
+            return !nemcon.agentPort().isEmbedded()
+                    ? List.of()
+                    : nemcon.incidents().open().stream()
+                            .limit(INCIDENTS_MAX)
+                            .map(incident -> "open " + incident.description())
+                            .toList();
+        } catch (GroupException unanswered) {
+            return List.of("the open incidents could not be listed: " + unanswered.getMessage());
         }
     }
 }

@@ -1,0 +1,307 @@
+package io.nemcon.spring.boot.risk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.spring.boot.NemconAutoConfiguration;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The usual mistakes with {@code @Transactional} are risks, and the correct code that resembles them is not. */
+class TransactionalMethodsTest {
+    interface Use {
+        void of(Orders orders) throws Exception;
+    }
+
+    /** Like a Spring Data repository, it begins a transaction if its caller has none. */
+    @Transactional
+    static class Repository {
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        public void save(int id) {
+            insert(id);
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void saveSeparately(int id) {
+            insert(id);
+        }
+
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void saveWithoutTransaction(int id) {
+            insert(id);
+        }
+
+        public int count() {
+            return jdbc.queryForObject("SELECT count(*) FROM item", Integer.class);
+        }
+
+        public void saveAndFail() throws IOException {
+            insert(1);
+            throw new IOException("the printer is out of paper");
+        }
+
+        private void insert(int id) {
+            jdbc.update("INSERT INTO item VALUES (?)", id);
+        }
+    }
+
+    static class Orders {
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        @Autowired
+        private Repository repository;
+
+        @Autowired
+        private TransactionTemplate template;
+
+        public void callOwnMethod() {
+            write();
+        }
+
+        public void callOwnMethodThatUsesARepository() {
+            writeThroughRepository();
+        }
+
+        public void callPrivateMethod() {
+            writePrivately();
+        }
+
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void callOwnMethodWithoutTransaction() {
+            writeThroughRepository();
+        }
+
+        @Transactional
+        public void write() {
+            jdbc.update("INSERT INTO item VALUES (1)");
+        }
+
+        @Transactional
+        public void writeThroughRepository() {
+            repository.save(1);
+        }
+
+        @Transactional
+        private void writePrivately() {
+            jdbc.update("INSERT INTO item VALUES (1)");
+        }
+
+        @Transactional
+        public void writeOnTheCommonPool() {
+            CompletableFuture.runAsync(() -> repository.save(1)).join();
+        }
+
+        @Transactional
+        public void failWithACheckedException() throws IOException {
+            repository.saveAndFail();
+        }
+
+        @Transactional(noRollbackFor = IOException.class)
+        public void keepWorkOnPurpose() throws IOException {
+            repository.saveAndFail();
+        }
+
+        @Transactional
+        public void catchACheckedException() {
+            try {
+                repository.saveAndFail();
+            } catch (IOException expected) {
+                repository.count();
+            }
+        }
+
+        @Transactional
+        public void failBeforeWriting() throws IOException {
+            throw new IOException("there are " + repository.count() + " items");
+        }
+
+        @Transactional
+        public void callOwnMethodInATransaction() {
+            write();
+        }
+
+        public void callOwnMethodInATemplate() {
+            template.executeWithoutResult(status -> writeSeparately());
+        }
+
+        public void callOwnMethodThatReads() {
+            read();
+        }
+
+        @Transactional
+        public void read() {
+            CompletableFuture.supplyAsync(() -> repository.count()).join();
+            repository.count();
+        }
+
+        @Transactional
+        public void writeSeparately() {
+            List.of(1).forEach(id -> repository.saveSeparately(id));
+        }
+
+        @Transactional
+        public void writeWithoutTransactionOnPurpose() {
+            List.of(1).forEach(id -> repository.saveWithoutTransaction(id));
+        }
+
+        @Transactional
+        public void writeAfterCompletion() {
+            Runnable write = () -> repository.saveSeparately(1);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    write.run();
+                }
+            });
+        }
+
+        public void writeWithoutAnyAnnotation() {
+            jdbc.update("INSERT INTO item VALUES (1)");
+        }
+    }
+
+    private static ApplicationContextRunner application(String... properties) {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        NemconAutoConfiguration.class,
+                        DataSourceAutoConfiguration.class,
+                        JdbcTemplateAutoConfiguration.class,
+                        TransactionAutoConfiguration.class))
+                .withBean(Repository.class)
+                .withBean(Orders.class)
+                .withPropertyValues("nemcon.in-memory=true", "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID())
+                .withPropertyValues(properties);
+    }
+
+    private static Arguments mistake(String name, Use use, RiskKind kind, String method) {
+        return Arguments.of(Named.of(name, use), kind, Orders.class.getName() + "." + method);
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                mistake("a call through this", Orders::callOwnMethod, RiskKind.SELF_INVOCATION, "write"),
+                mistake("a private method", Orders::callPrivateMethod, RiskKind.SELF_INVOCATION, "writePrivately"),
+                mistake(
+                        "a call through this, above a repository",
+                        Orders::callOwnMethodThatUsesARepository,
+                        RiskKind.SELF_INVOCATION,
+                        "writeThroughRepository"),
+                mistake(
+                        "a call through this, below NOT_SUPPORTED",
+                        Orders::callOwnMethodWithoutTransaction,
+                        RiskKind.SELF_INVOCATION,
+                        "writeThroughRepository"),
+                mistake(
+                        "a lambda on the common pool",
+                        Orders::writeOnTheCommonPool,
+                        RiskKind.WORK_ON_OTHER_THREAD,
+                        "writeOnTheCommonPool"),
+                mistake(
+                        "a checked exception",
+                        Orders::failWithACheckedException,
+                        RiskKind.COMMIT_AFTER_EXCEPTION,
+                        "failWithACheckedException"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aMistakeIsListedAndHasItsUsualEffectByDefault(Use use, RiskKind kind, String method) {
+        application().run(context -> {
+            run(use, context);
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::subject, Risk::status)
+                    .containsExactly(tuple(kind, method, Risk.Status.OPEN));
+            assertThat(context.getBean(Repository.class).count()).isOne();
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aRefusedMistakeFailsAndStoresNothing(Use use, RiskKind kind, String method) {
+        application("nemcon.risks=refuse").run(context -> {
+            assertThat(run(use, context)).isNotNull();
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::subject, Risk::status)
+                    .containsExactly(tuple(kind, method, Risk.Status.REFUSED));
+            assertThat(context.getBean(Repository.class).count()).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void anAcceptedMistakeHasItsUsualEffect(Use use, RiskKind kind, String method) {
+        application("nemcon.risks=refuse", "nemcon.accepted-risks=" + kind.id() + ":" + method)
+                .run(context -> {
+                    run(use, context);
+                    assertThat(risks(context)).extracting(Risk::status).containsExactly(Risk.Status.ACCEPTED);
+                    assertThat(context.getBean(Repository.class).count()).isOne();
+                });
+    }
+
+    private static Arguments correct(String name, Use use, int rows) {
+        return Arguments.of(Named.of(name, use), rows);
+    }
+
+    static Stream<Arguments> correctCode() {
+        return Stream.of(
+                correct("a call through the proxy", Orders::writeThroughRepository, 1),
+                correct("a call through this in a transaction", Orders::callOwnMethodInATransaction, 1),
+                correct("a call through this in a template", Orders::callOwnMethodInATemplate, 1),
+                correct("a call through this that only reads", Orders::callOwnMethodThatReads, 0),
+                correct("a read on another thread", Orders::read, 0),
+                correct("REQUIRES_NEW", Orders::writeSeparately, 1),
+                correct("NOT_SUPPORTED", Orders::writeWithoutTransactionOnPurpose, 1),
+                correct("a write after completion", Orders::writeAfterCompletion, 1),
+                correct("auto-commit", Orders::writeWithoutAnyAnnotation, 1),
+                correct("noRollbackFor", Orders::keepWorkOnPurpose, 1),
+                correct("a checked exception that is caught", Orders::catchACheckedException, 1),
+                correct("a checked exception before any write", Orders::failBeforeWriting, 0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("correctCode")
+    void correctCodeHasNoRisk(Use use, int rows) {
+        application("nemcon.risks=refuse").run(context -> {
+            run(use, context);
+            assertThat(risks(context)).isEmpty();
+            assertThat(context.getBean(Repository.class).count()).isEqualTo(rows);
+        });
+    }
+
+    /** Returns what the use has thrown; null if it has succeeded. */
+    private static Throwable run(Use use, ApplicationContext context) {
+        context.getBean(JdbcTemplate.class).execute("CREATE TABLE item(id INT)");
+        return catchThrowable(() -> use.of(context.getBean(Orders.class)));
+    }
+
+    private static List<Risk> risks(ApplicationContext context) {
+        return context.getBean(Nemcon.class).risks().list();
+    }
+}
