@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A detail says what was found, and names the setting or statement that cures it. The kind adds the rest.
  */
 public final class RiskRegistry implements Risks {
-    /** Limit of listed subjects of one kind. Further ones are still refused, but neither listed nor logged. */
+    /** Limit of listed subjects of one kind and status. Further ones are still refused, but neither listed nor logged. */
     static final int SUBJECTS_MAX = 50;
 
     private record Key(RiskKind kind, String subject) {}
@@ -219,7 +219,7 @@ public final class RiskRegistry implements Risks {
         }
         synchronized (this) {
             Risk known = risks.get(key);
-            if (!isNews(risk, known) || (known == null && subjectsOf(risk.kind()) >= SUBJECTS_MAX)) {
+            if (!isNews(risk, known) || (known == null && countLike(risk) >= SUBJECTS_MAX)) {
                 return;
             }
             Map<Key, Risk> changed = new LinkedHashMap<>(risks);
@@ -234,7 +234,9 @@ public final class RiskRegistry implements Risks {
         return known == null || (known.status() == Status.NOT_CHECKED && risk.status() != Status.NOT_CHECKED);
     }
 
-    private long subjectsOf(RiskKind kind) {
-        return risks.keySet().stream().filter(key -> key.kind() == kind).count();
+    private long countLike(Risk risk) {
+        return risks.values().stream()
+                .filter(other -> other.kind() == risk.kind() && other.status() == risk.status())
+                .count();
     }
 }

@@ -13,6 +13,7 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.boot.comparison.Comparison.Result;
 import io.nemcon.boot.comparison.Comparison.Run;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.jms.ConnectionFactory;
@@ -208,6 +209,8 @@ class PersistenceUnitsIT {
     void aDialectThatBeginsTransactionsIsReportedAndKeepsItsManagerFromJoining(CapturedOutput output) {
         Applications.start(UnitWithDialect.class, true, BOOTS_POOL).close();
         assertThat(output).contains(OwnDialect.class.getName() + ", overrides beginTransaction");
+        assertThatThrownBy(() -> Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "nemcon.risks=refuse"))
+                .hasStackTraceContaining("refused risk " + RiskKind.CUSTOM_JPA_DIALECT.id());
 
         assertThatThrownBy(() ->
                         Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "nemcon.transaction-managers=join"))

@@ -82,6 +82,12 @@ enum Database {
             return new JdbcTemplate(source());
         }
 
+        /** Only for PostgreSQL. */
+        JdbcTemplate asSuperuser() {
+            return new JdbcTemplate(
+                    new DriverManagerDataSource(server.postgres().url(PostgresServer.SUPERUSER, name)));
+        }
+
         List<Integer> items() {
             return direct().queryForList("select id from item order by id", Integer.class);
         }

@@ -11,6 +11,7 @@ import com.alibaba.druid.pool.vendor.NullExceptionSorter;
 import com.alibaba.druid.util.DruidPasswordCallback;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
 import io.nemcon.spring.boot.locking.LocksAutoConfiguration;
 import io.nemcon.spring.boot.outbox.OutboxAutoConfiguration;
@@ -284,9 +285,20 @@ class DruidIT {
                     .as("the connection for recovery is spared")
                     .isZero();
             shop.inTransaction(() -> addToBoth(shop, 1));
+            assertThat(shop.risks()).contains(RiskKind.LOCAL_MODE_FALLBACK);
         }
 
         assertBothHave(1);
         assertThat(output).contains("takes part in local mode", "XA_RECOVER_ADMIN ON *.* TO 'limited'@'%'");
+    }
+
+    @Test
+    void aFallbackToLocalModeStopsTheStartIfRisksAreRefused() {
+        create(Database.MYSQL);
+        orders.setUsername("limited");
+        orders.setRemoveAbandoned(true);
+
+        assertThatThrownBy(() -> start("nemcon.risks=refuse"))
+                .hasStackTraceContaining("refused risk local-mode-fallback");
     }
 }

@@ -12,7 +12,9 @@ import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -319,6 +321,76 @@ class RoutersIT {
 
         assertThat(first.items()).containsExactly(1, 2);
         assertThat(output).contains("was switched to 'second'", "a persistence unit for each");
+    }
+
+    @Test
+    void aRefusedSwitchUnderJpaStoresNothingInTheWrongDatabase() {
+        try (Shop shop = start(Shop.Access.JPA, Pools.routing(targets()), "nemcon.risks=refuse")) {
+            assertThatThrownBy(() -> switchAndReturn(shop)).hasStackTraceContaining("ignored-routing-switch");
+            assertThat(shop.risks()).containsExactly(RiskKind.IGNORED_ROUTING_SWITCH);
+        }
+
+        assertThat(first.items()).isEmpty();
+        assertThat(second.items()).isEmpty();
+    }
+
+    @Test
+    void aSwitchToAReadOnlyPoolUnderJpaAndOneToAnotherServerAreNoRisks() {
+        HikariDataSource replica = Pools.hikari(second);
+        replica.setReadOnly(true);
+        try (Shop shop = start(
+                Shop.Access.JPA,
+                Pools.routing(Map.of("first", Pools.hikari(first), "second", replica)),
+                "nemcon.risks=refuse",
+                "nemcon.datasource.datasource-second.mode=local")) {
+            shop.inTransaction(() -> Pools.under("second", shop::count));
+            assertThat(shop.risks()).isEmpty();
+        }
+        Database.Place other = Database.POSTGRESQL_WITHOUT_PREPARE.create();
+        try (Shop shop = start(
+                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(other))),
+                "nemcon.datasource.datasource-second.mode=local")) {
+            switchAndReturn(shop);
+            assertThat(shop.risks()).doesNotContain(RiskKind.WRITABLE_REPLICA);
+        }
+        assertThat(other.items()).containsExactly(1);
+    }
+
+    @Test
+    void aSwitchToAWritableReplicaIsRefused() {
+        Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
+        JdbcTemplate admin = replica.asSuperuser();
+        admin.execute("create subscription copy connection 'host=127.0.0.1 port="
+                + URI.create(first.url().substring("jdbc:".length())).getPort() + " user=shop dbname=" + first.name()
+                + "' publication items with (connect = false)");
+        admin.execute("alter subscription copy enable");
+        try (Shop shop = start(
+                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
+                "nemcon.risks=refuse",
+                "nemcon.datasource.datasource-second.mode=local")) {
+            assertThatThrownBy(() -> switchAndReturn(shop)).hasMessageContaining("writable-replica");
+            assertThat(shop.risks()).containsExactly(RiskKind.WRITABLE_REPLICA);
+        } finally {
+            admin.execute("alter subscription copy disable");
+        }
+
+        assertThat(first.items()).isEmpty();
+        assertThat(replica.items()).isEmpty();
+    }
+
+    @Test
+    void aRefusedDsTransactionalStoresNothing() throws Exception {
+        try (Shop shop = start(Pools.dynamic(targets()), "nemcon.risks=refuse")) {
+            String transaction = LocalTxUtil.startTransaction();
+            try {
+                assertThatThrownBy(() -> shop.add(1)).hasStackTraceContaining("Replace it with `@Transactional`");
+            } finally {
+                LocalTxUtil.commit(transaction);
+            }
+            assertThat(shop.risks()).containsExactly(RiskKind.DYNAMIC_DATASOURCE_TRANSACTION);
+        }
+
+        assertThat(first.items()).isEmpty();
     }
 
     @Test

@@ -1,9 +1,12 @@
 package io.nemcon.boot.stack;
 
+import java.util.List;
 import com.baomidou.mybatisplus.core.mapper.BaseMapper;
 import com.baomidou.mybatisplus.core.toolkit.GlobalConfigUtils;
 import com.baomidou.mybatisplus.spring.MybatisSqlSessionFactoryBean;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -170,5 +173,11 @@ final class Shop implements AutoCloseable {
     @Override
     public void close() {
         context.close();
+    }
+
+    List<RiskKind> risks() {
+        return bean(Nemcon.class).risks().needingAttention().stream()
+                .map(Risk::kind)
+                .toList();
     }
 }
