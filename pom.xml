@@ -471,6 +471,8 @@
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
         <module>tm/testing/acceptance/shardingsphere</module>
         <module>tm/testing/acceptance/zookeeper</module>
+        <module>samples/shop</module>
+        <module>samples/three-services</module>
       </modules>
     </profile>
     <profile>
@@ -478,8 +480,6 @@
       <id>applications</id>
       <modules>
         <module>samples/dubbo</module>
-        <module>samples/shop</module>
-        <module>samples/three-services</module>
         <module>tm/testing/benchmarks/starters/atomikos</module>
         <module>tm/testing/benchmarks/starters/messages</module>
         <module>tm/testing/benchmarks/starters/narayana</module>

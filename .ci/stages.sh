@@ -13,7 +13,7 @@ processes_modules=(
 simulation_modules=(tm/testing/simulation)
 clients_modules=(
     xa-adapters/{curator,kafka,messages,services,servlet,spring-boot-starter}
-    tm/{protocols,distribution} tm/testing/benchmarks
+    tm/{protocols,distribution} tm/testing/benchmarks samples/{shop,three-services}
     "$acceptance"/{product,frameworks,zookeeper,services,spring-boot,spring-boot-oldest,discovery,dubbo,spring-cloud-zookeeper,shardingsphere}
 )
 

@@ -105,6 +105,11 @@ class DubboSampleIT {
         consumer = awaitStarted(startConsumer());
         PlainSql.execute(checking.admin(), "UPDATE account SET balance = " + OPENING_BALANCE);
         assertThat(commitTransfer(30)).isEqualTo(first);
+        for (int port : applications.keySet()) {
+            assertThat(Files.readString(log(port)))
+                    .contains("refuses risks", "no risks found")
+                    .doesNotContainPattern("(WARN|ERROR) .* (io\\.nemcon|i\\.n(emcon)?)\\.");
+        }
 
         // The consumer fails after the provider has done its work.
         assertThat(answerTo(transfer(OPENING_BALANCE))).startsWith("rolled back: the checking account");
