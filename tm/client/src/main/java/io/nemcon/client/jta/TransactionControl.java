@@ -148,6 +148,15 @@ public final class TransactionControl {
     }
 
     /**
+     * Marks the transaction for rollback, because a risk was refused in it. The commit then fails with that refusal,
+     * even if the application has caught it. Does nothing once the commit or rollback has begun.
+     */
+    public void setRollbackOnlyAfterRefusal(Exception refusal) {
+        lifecycle.markRollbackOnly(
+                new RollbackCause(Reason.APPLICATION, String.valueOf(refusal.getMessage()), refusal));
+    }
+
+    /**
      * Marks the transaction for rollback, because a call of a service has failed.
      *
      * @throws IllegalStateException if its commit has begun

@@ -361,7 +361,7 @@ public final class RoutedDataSource {
             try {
                 Transaction current = nemcon.transactionManager().getTransaction();
                 if (current != null) {
-                    TransactionControl.of(current).setRollbackOnly(String.valueOf(refused.getMessage()), refused);
+                    TransactionControl.of(current).setRollbackOnlyAfterRefusal(refused);
                 }
             } catch (SystemException unknown) {
                 refused.addSuppressed(unknown);

@@ -76,7 +76,8 @@ class RoutersIT {
     })
     void anIgnoredSwitchStaysWhereTheTransactionBeganAndIsLoggedOnce(
             String property, String why, CapturedOutput output) {
-        try (Shop shop = start(Pools.dynamic(targets()), property)) {
+        try (Shop shop =
+                start(Pools.dynamic(targets()), property, "logging.level.io.nemcon.spring.boot.routing=info")) {
             switchAndReturn(shop);
             shop.inTransaction(() -> Pools.under("second", shop::count));
         }
@@ -368,7 +369,7 @@ class RoutersIT {
                 Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
                 "nemcon.risks=refuse",
                 "nemcon.datasource.datasource-second.mode=local")) {
-            assertThatThrownBy(() -> switchAndReturn(shop)).hasMessageContaining("writable-replica");
+            assertThatThrownBy(() -> switchAndReturn(shop)).hasStackTraceContaining("writable-replica");
             assertThat(shop.risks()).containsExactly(RiskKind.WRITABLE_REPLICA);
         } finally {
             admin.execute("alter subscription copy disable");
