@@ -137,3 +137,24 @@ groups:
         labels: {severity: critical, rule: incident}
         annotations:
           summary: A database ended a transaction of {{ $labels.instance }} against the decision
+      - alert: NemconIncident
+        expr: nemcon_embedded_incidents{severity="critical"} > 0
+        labels: {severity: critical, rule: incident}
+        annotations:
+          summary: The embedded ledger of {{ $labels.instance }} has an incident that needs an operator
+      - alert: NemconMinorIncident
+        expr: nemcon_embedded_incidents{severity="warning"} > 0
+        for: 2m
+        labels: {severity: warning, rule: minor_incident}
+        annotations:
+          summary: The embedded ledger of {{ $labels.instance }} has a minor incident
+
+  # An application forgets its risks when it restarts, and finds some of them only when their code runs again. The
+  # alert therefore looks back for an hour.
+  - name: nemcon-risks
+    rules:
+      - alert: NemconRisk
+        expr: max by (job, id, status) (max_over_time(nemcon_risks{status=~"open|refused"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Application {{ $labels.job }} has the {{ $labels.status }} risk {{ $labels.id }}

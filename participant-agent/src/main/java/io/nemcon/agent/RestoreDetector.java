@@ -337,13 +337,11 @@ final class RestoreDetector {
     }
 
     private String describeSuspension(ResourceName resource, long incident) {
-        String remedy = ledgerFolder.isEmpty()
-                ? "it takes no new transactions until an operator closes the incident (nemcon incident show " + incident
-                        + ")"
-                : "it takes no new transactions until you have replayed the missing transactions. Stop this"
-                        + " application, commit or roll back the branches that it has left prepared in its databases,"
-                        + " correct the data, and then move away the folder of its ledger, "
-                        + ledgerFolder;
+        String remedy = "it takes no new transactions until an operator closes the incident ("
+                + (embedded
+                        ? "nemcon.incidents().open() says how, and so does /actuator/nemconincidents in Spring Boot"
+                        : "nemcon incident show " + incident)
+                + ")";
         return "resource " + resource + " is suspended by incident " + incident
                 + ": its database was restored to an earlier state, for example from a backup or by a failover; "
                 + remedy;

@@ -21,6 +21,10 @@ final class EffectDispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(EffectDispatcher.class);
 
+    private static final String HOW_TO_RESOLVE_EMBEDDED = ". Resolve it while the application runs:"
+            + " nemcon.incidents().open() says how, and so does /actuator/nemconincidents in Spring Boot; see"
+            + " docs/incidents.md#with-an-embedded-ledger";
+
     private final RoutineLog routine;
     private final Host host;
     private final LeaderDuties duties;
@@ -96,12 +100,13 @@ final class EffectDispatcher {
         } else if (effect instanceof Effect.IncidentOpened opened) {
             Answer.IncidentInfo incident = opened.incident();
             LOG.warn(
-                    "incident {} on resource {}: {} {}: {}",
+                    "incident {} on resource {}: {} {}: {}{}",
                     incident.incident(),
                     incident.resource(),
                     incident.kind(),
                     shown(incident.branch()),
-                    shown(incident.evidence()));
+                    shown(incident.evidence()),
+                    routine.embedded() ? HOW_TO_RESOLVE_EMBEDDED : "");
         } else if (effect instanceof Effect.IncidentClosed closed) {
             LOG.warn(
                     "incident {} on resource {} was closed by {}: {}",

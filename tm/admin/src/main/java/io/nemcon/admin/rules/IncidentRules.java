@@ -1,5 +1,6 @@
 package io.nemcon.admin.rules;
 
+import io.nemcon.client.internal.IncidentAdvice;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.text.Plurals;
@@ -25,16 +26,7 @@ public final class IncidentRules {
 
     /** Returns the rule for an incident. Minor ones leave the data of Nemcon's transactions intact. */
     public static Rule ruleOf(IncidentInfo incident) {
-        return switch (incident.kind()) {
-            case FOREIGN_BRANCH -> incident.isOfOtherLedger() ? Rule.INCIDENT : Rule.MINOR_INCIDENT;
-            case RESOURCE_NOT_SCANNED -> Rule.MINOR_INCIDENT;
-            case FORGOTTEN_BRANCH,
-                    LOST_BRANCH,
-                    HEURISTIC_COMMIT,
-                    HEURISTIC_ROLLBACK,
-                    HEURISTIC_MIXED,
-                    RESOURCE_SET_BACK -> Rule.INCIDENT;
-        };
+        return IncidentAdvice.isMinor(incident) ? Rule.MINOR_INCIDENT : Rule.INCIDENT;
     }
 
     /** Returns the headline for an incident. */

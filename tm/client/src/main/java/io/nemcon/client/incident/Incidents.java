@@ -29,7 +29,12 @@ public interface Incidents {
         SEVERAL_DATABASES
     }
 
-    /** Returns the open incidents, the oldest first, and at most 1,000. With a group they are those of the whole group. */
+    /**
+     * Returns the open incidents, the oldest first, and at most 1,000. With a group they are those of the whole group.
+     *
+     * @throws io.nemcon.node.GroupException also if the client's credential has the role {@code application}, which may
+     *     not read them
+     */
     List<Incident> open();
 
     /**

@@ -52,6 +52,20 @@ public final class IncidentAdvice {
         };
     }
 
+    /** Whether the incident leaves the data of Nemcon's transactions intact. */
+    public static boolean isMinor(IncidentInfo incident) {
+        return switch (incident.kind()) {
+            case FOREIGN_BRANCH -> !incident.isOfOtherLedger();
+            case RESOURCE_NOT_SCANNED -> true;
+            case FORGOTTEN_BRANCH,
+                    LOST_BRANCH,
+                    HEURISTIC_COMMIT,
+                    HEURISTIC_ROLLBACK,
+                    HEURISTIC_MIXED,
+                    RESOURCE_SET_BACK -> false;
+        };
+    }
+
     /** Returns instructions, each followed by the commands to run; empty if the incident is closed. */
     public static List<String> whatToDo(IncidentInfo incident, OperatorCalls calls) {
         List<String> steps = new ArrayList<>();
@@ -84,7 +98,8 @@ public final class IncidentAdvice {
                                 + " they are only prepared,"
                         : "This database was unreachable for a very long time, or it or the group was restored."
                                 + " Check in the transaction's other"
-                                + " databases" + (calls.hasCommandLine() ? ", which 'nemcon tx show " + tx + "' names," : "")
+                                + " databases"
+                                + (calls.hasCommandLine() ? ", which 'nemcon tx show " + tx + "' names," : "")
                                 + " whether it committed there,";
                 steps.add(check
                         + " and commit or roll back accordingly. Agents apply the decision, and the incident closes by"

@@ -155,7 +155,8 @@ public final class LedgerIncidents implements Incidents {
         try {
             return host.await(answer, timeout.toNanos());
         } catch (ExecutionException failed) {
-            Knowledge knowledge = failed.getCause() instanceof GroupException known ? known.knowledge() : Knowledge.UNKNOWN;
+            Knowledge knowledge =
+                    failed.getCause() instanceof GroupException known ? known.knowledge() : Knowledge.UNKNOWN;
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
             throw new GroupException(knowledge, "the request about incidents failed: " + cause.getMessage(), cause);
         } catch (TimeoutException late) {

@@ -36,6 +36,7 @@ final class PromQuery {
     private static final Map<String, List<Kind>> FUNCTIONS = Map.of(
             "rate", List.of(Kind.RANGE),
             "count_over_time", List.of(Kind.RANGE),
+            "max_over_time", List.of(Kind.RANGE),
             "increase", List.of(Kind.RANGE),
             "predict_linear", List.of(Kind.RANGE, Kind.NUMBER),
             "histogram_quantile", List.of(Kind.NUMBER, Kind.SERIES),

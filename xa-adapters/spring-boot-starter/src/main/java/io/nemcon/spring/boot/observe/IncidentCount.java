@@ -1,8 +1,10 @@
 package io.nemcon.spring.boot.observe;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.IncidentAdvice;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,19 +18,30 @@ final class IncidentCount {
 
     private final Nemcon nemcon;
     private final AtomicLong askedNanos = new AtomicLong(System.nanoTime() - ASK_EVERY_NANOS);
-    private volatile int open;
+    private volatile List<Answer.IncidentInfo> open = List.of();
 
     IncidentCount(Nemcon nemcon) {
         this.nemcon = nemcon;
     }
 
     int open() {
+        return latest().size();
+    }
+
+    /** Counts either the minor incidents, or all others. */
+    int open(boolean minor) {
+        return (int) latest().stream()
+                .filter(one -> IncidentAdvice.isMinor(one) == minor)
+                .count();
+    }
+
+    private List<Answer.IncidentInfo> latest() {
         long asked = askedNanos.get();
         long now = System.nanoTime();
         if (now - asked >= ASK_EVERY_NANOS && askedNanos.compareAndSet(asked, now)) {
             nemcon.agentPort().query(Query.Incidents.open()).thenAccept(answer -> {
                 if (answer instanceof Answer.Incidents known) {
-                    open = known.incidents().size();
+                    open = known.incidents();
                 }
             });
         }

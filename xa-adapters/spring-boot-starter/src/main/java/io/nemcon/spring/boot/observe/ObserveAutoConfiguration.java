@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -26,6 +27,8 @@ public class ObserveAutoConfiguration {
     private static final String HEALTH_WANTED =
             "${management.health.nemcon.enabled:${management.health.defaults.enabled:true}}";
 
+    private static final String ENDPOINT_WANTED = "${management.endpoint." + IncidentsEndpoint.ID
+            + ".enabled:${management.endpoints.enabled-by-default:true}}";
     private static final String HEALTH_4 = "org.springframework.boot.health.contributor.HealthIndicator";
 
     @Bean
@@ -40,6 +43,20 @@ public class ObserveAutoConfiguration {
         @Bean
         static TransactionMeters nemconTransactionMeters(ObjectProvider<Nemcon> nemcon) {
             return new TransactionMeters(nemcon::getObject);
+        }
+    }
+
+    /** Spring Boot applies its rules for exposure and access. Before 3.4, {@code enabled} needs this condition. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
+    @ConditionalOnExpression(ENDPOINT_WANTED)
+    static class Endpoints {
+
+        @Bean
+        IncidentsEndpoint nemconIncidentsEndpoint(ObjectProvider<Nemcon> nemcon, Environment environment) {
+            return "unrestricted".equalsIgnoreCase(environment.getProperty(IncidentsEndpoint.ACCESS))
+                    ? new WritableIncidentsEndpoint(nemcon::getObject)
+                    : new IncidentsEndpoint(nemcon::getObject);
         }
     }
 

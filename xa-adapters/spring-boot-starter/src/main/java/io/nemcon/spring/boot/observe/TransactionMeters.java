@@ -12,6 +12,9 @@ import io.nemcon.client.metrics.Answered;
 import io.nemcon.client.metrics.ClientState;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.metrics.TransactionMetrics;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -24,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes the client's transactions, branches, locks and recovery as Micrometer meters. Thread-safe. */
+/** Publishes the client's transactions, branches, locks, recovery and risks as Micrometer meters. Thread-safe. */
 final class TransactionMeters implements MeterBinder, MetricSink {
 
     static final String PREFIX = "nemcon.";
@@ -67,6 +70,11 @@ final class TransactionMeters implements MeterBinder, MetricSink {
                 .description("Open incidents of the whole group, which need an operator")
                 .strongReference(true) // nothing else refers to it
                 .register(registry);
+        if (measured.agentPort().isEmbedded()) {
+            embeddedIncidents(registry, incidents, "critical", false);
+            embeddedIncidents(registry, incidents, "warning", true);
+        }
+        risks(registry, measured.risks());
         ParticipantAgent agent = ParticipantAgent.of(measured);
         for (VitalSigns resource : agent.vitals()) {
             Gauge.builder(PREFIX + "recovery.pending", agent, of -> pending(of, resource.resource()))
@@ -78,6 +86,35 @@ final class TransactionMeters implements MeterBinder, MetricSink {
         counter(registry, "transactions.heuristic", HEURISTIC); // there from the start: alerts look for the first one
         counter(registry, "locks.deadlocks", DEADLOCKS);
         registries.add(registry);
+    }
+
+    /** A group's nodes report its incidents, so an alert on all applications would repeat theirs. */
+    private static void embeddedIncidents(
+            MeterRegistry registry, IncidentCount incidents, String severity, boolean minor) {
+        Gauge.builder(PREFIX + "embedded.incidents", incidents, count -> count.open(minor))
+                .description("Open incidents of this application's embedded ledger, which need an operator")
+                .tag("severity", severity)
+                .strongReference(true)
+                .register(registry);
+    }
+
+    /** Every series exists from the start, so that an application without risks differs from one without metrics. */
+    private static void risks(MeterRegistry registry, Risks risks) {
+        for (RiskKind kind : RiskKind.values()) {
+            for (Risk.Status status : Risk.Status.values()) {
+                Gauge.builder(PREFIX + "risks", risks, all -> countOf(all, kind, status))
+                        .description("Set-ups and code paths of this application in which data can go wrong")
+                        .tags("id", kind.id(), "status", status.label())
+                        .strongReference(true)
+                        .register(registry);
+            }
+        }
+    }
+
+    private static double countOf(Risks risks, RiskKind kind, Risk.Status status) {
+        return (double) risks.list().stream()
+                .filter(risk -> risk.kind() == kind && risk.status() == status)
+                .count();
     }
 
     private void gauge(MeterRegistry registry, String name, String what, ToDoubleFunction<TransactionMeters> value) {
