@@ -3,6 +3,7 @@ package io.nemcon.services;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -16,12 +17,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * The services that take part in this application's transactions when it calls them. Each has to join, or refuse: a
@@ -34,10 +31,7 @@ import org.slf4j.event.Level;
  */
 public final class CalledServices {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CalledServices.class);
-
-    /** Services that are not named, and whose calls are reported. */
-    private static final int REPORTED_MAX = 100;
+    private static final String UNNAMED = "but is not among the services that take part";
 
     private static final Pattern NAME = Pattern.compile("(\\[[0-9a-f:.]+]|[\\w.$-]+)(:\\d{1,5})?");
     private static final Pattern PORT = Pattern.compile(":\\d+$");
@@ -46,26 +40,21 @@ public final class CalledServices {
     private final TransactionManager transactions;
 
     private final Affinities affinities = new Affinities();
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
-
-    private final Set<String> reportedFromTasks = ConcurrentHashMap.newKeySet();
-
-    /** The transaction that has handed the thread's task over without a {@link ThreadHandOff}; null if none has. */
-    @SuppressWarnings("ThreadLocalUsage") // Each instance has its own services.
-    private final ThreadLocal<@Nullable Transaction> originOfTask = new ThreadLocal<>();
+    private final IndependentWork independent;
 
     /** Null for all services. */
     private final @Nullable Set<String> names;
 
-    CalledServices(Propagation propagation, TransactionManager transactions, @Nullable Set<String> names) {
-        this.propagation = propagation;
-        this.transactions = transactions;
+    private CalledServices(Nemcon nemcon, @Nullable Set<String> names) {
+        this.propagation = nemcon.propagation();
+        this.transactions = nemcon.transactionManager();
+        this.independent = IndependentWork.of(nemcon);
         this.names = names;
     }
 
     /** Every service that is called takes part. */
     public static CalledServices all(Nemcon nemcon) {
-        return new CalledServices(nemcon.propagation(), nemcon.transactionManager(), null);
+        return new CalledServices(nemcon, null);
     }
 
     /** Like {@link #named(Nemcon, Collection)}. */
@@ -81,7 +70,7 @@ public final class CalledServices {
      * @throws IllegalArgumentException if one of them is no such name
      */
     public static CalledServices named(Nemcon nemcon, Collection<String> names) {
-        return new CalledServices(nemcon.propagation(), nemcon.transactionManager(), checked(names));
+        return new CalledServices(nemcon, checked(names));
     }
 
     static Set<String> checked(Collection<String> names) {
@@ -98,33 +87,39 @@ public final class CalledServices {
         return all;
     }
 
-    /**
-     * Returns the calling thread's transaction, to be sent to this address. Null if the thread has none, or the service
-     * takes no part.
-     *
-     * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
-     */
+    /** Like {@link #carriedTo(String, URI)}, for a request that may modify data. */
     public @Nullable CarriedTransaction carriedTo(URI address) {
         return ofThisThread().carriedTo(address);
     }
 
     /**
+     * Returns the calling thread's transaction, to be sent to this address. Null if the thread has none, or the service
+     * takes no part.
+     *
+     * @param method the HTTP method of the request
+     * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
+     * @throws RiskRefusedException if the request must not be sent, because its work would commit independently
+     */
+    public @Nullable CarriedTransaction carriedTo(String method, URI address) {
+        return ofThisThread().carriedTo(method, address);
+    }
+
+    /**
      * Returns the calling thread's transaction, to be sent to a service that has one of these names. Null if the thread
-     * has none, or the service takes no part.
+     * has none, or the service takes no part. A risk has the last name as its subject.
      *
      * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
+     * @throws RiskRefusedException if the call must not be sent, because its work would commit independently
      */
     public @Nullable CarriedTransaction carriedTo(String... names) {
-        Source source = source();
-        if (source != null) {
-            for (String name : names) {
-                if (isNamed(name)) {
-                    return carried(source, name);
-                }
+        ThreadSender sender = new ThreadSender();
+        for (String name : names) {
+            if (isNamed(name)) {
+                return sender.toNamed(name, name, true);
             }
-            reportUnnamed(String.join(" ", names), Level.WARN);
-        } else {
-            reportCallOfTask(originOfTask.get(), names);
+        }
+        if (names.length > 0) {
+            sender.origin.beforeUndeclaredCall(names[names.length - 1], UNNAMED);
         }
         return null;
     }
@@ -134,102 +129,48 @@ public final class CalledServices {
      * the transaction before that.
      */
     public Sender ofThisThread() {
-        Source source = source();
-        Level level = propagation.isJoined() ? Level.WARN : Level.INFO; // Callers often use APIs of other parties.
-        Transaction origin = originOfTask.get();
-        return address -> {
-            if (source == null) {
-                if (origin != null) {
-                    reportCallOfTask(origin, authority(address));
-                }
-                return null;
-            } else if (isNamed(authority(address))) {
-                return carried(source, String.valueOf(address));
-            }
-            reportUnnamed(authority(address), level);
-            return null;
-        };
+        return new ThreadSender();
     }
 
-    /**
-     * Returns a task for an executor that reports its calls of these services, if the calling thread has a transaction.
-     * Such calls are not part of that transaction, unless the task comes from a {@link #handOff}.
-     */
-    public <T> Callable<T> reportingCalls(Callable<T> task) {
-        Transaction origin = activeOrigin();
-        if (origin == null) {
-            return task;
+    /** Keeps what the thread that has created it works for. */
+    private final class ThreadSender implements Sender {
+        private final @Nullable Source source = source();
+        private final IndependentWork.Origin origin = independent.ofThisThread();
+
+        @Override
+        public @Nullable CarriedTransaction carriedTo(URI address) {
+            return carriedTo("POST", address);
         }
-        return () -> {
-            Runnable restore = beginTask(origin);
-            try {
-                return task.call();
-            } finally {
-                restore.run();
+
+        @Override
+        public @Nullable CarriedTransaction carriedTo(String method, URI address) {
+            String service = IndependentWork.serviceAt(address);
+            boolean modifies = IndependentWork.modifies(method);
+            if (isNamed(service)) {
+                return toNamed(service, String.valueOf(address), modifies);
             }
-        };
+            if (modifies) {
+                origin.beforeUndeclaredCall(service, UNNAMED);
+            }
+            return null;
+        }
+
+        private @Nullable CarriedTransaction toNamed(String service, String call, boolean modifies) {
+            if (modifies && (source == null || source.handOff() == null)) {
+                origin.beforeDeclaredCall(service);
+            }
+            return source == null ? null : carried(source, call);
+        }
+    }
+
+    /** Like {@link IndependentWork#watching(String, Callable)}, for the subject {@code executor}. */
+    public <T> Callable<T> reportingCalls(Callable<T> task) {
+        return independent.watching("executor", task);
     }
 
     /** Like {@link #reportingCalls(Callable)}. */
     public Runnable reportingCalls(Runnable task) {
-        Transaction origin = activeOrigin();
-        if (origin == null) {
-            return task;
-        }
-        return () -> {
-            Runnable restore = beginTask(origin);
-            try {
-                task.run();
-            } finally {
-                restore.run();
-            }
-        };
-    }
-
-    /** Leaves out a transaction that is over, because its callbacks mean their tasks to be independent. */
-    private @Nullable Transaction activeOrigin() {
-        Source source = source();
-        try {
-            return source != null && source.transaction().getStatus() == Status.STATUS_ACTIVE
-                    ? source.transaction()
-                    : null;
-        } catch (SystemException broken) {
-            throw new IllegalStateException("the status of the thread's transaction could not be determined", broken);
-        }
-    }
-
-    private Runnable beginTask(Transaction origin) {
-        Transaction before = originOfTask.get();
-        originOfTask.set(origin);
-        return () -> originOfTask.set(before);
-    }
-
-    private void reportCallOfTask(@Nullable Transaction origin, String... names) {
-        for (String service : names) {
-            if (origin != null
-                    && isNamed(service)
-                    && reportedFromTasks.size() < REPORTED_MAX
-                    && reportedFromTasks.add(service)) {
-                LOG.warn(
-                        "{} is called by a task that {} has handed to an executor. The transaction does not follow the task"
-                                + " to its thread, so that call commits independently, and survives a rollback. To include"
-                                + " it, wrap the task with CalledServices.handOff(). If it is meant to be independent,"
-                                + " submit it after the commit. This is logged once for each service",
-                        service,
-                        origin);
-            }
-        }
-    }
-
-    private void reportUnnamed(String service, Level level) {
-        if (reported.size() < REPORTED_MAX && reported.add(service)) {
-            LOG.atLevel(level)
-                    .log(
-                            "{} is called in a transaction, but is not among the services that take part, so its work"
-                                    + " commits independently. If it should not, add it to nemcon.services.called or"
-                                    + " CalledServices. This is logged once for each service",
-                            service);
-        }
+        return independent.watching("executor", task);
     }
 
     /**
@@ -238,9 +179,10 @@ public final class CalledServices {
      */
     public ThreadHandOff handOff() {
         Source source = source();
+        IndependentWork.Origin origin = independent.ofThisThread();
         return source == null
-                ? new ThreadHandOff(transactions, null, null)
-                : new ThreadHandOff(transactions, source.transaction(), source.handOff());
+                ? new ThreadHandOff(transactions, null, null, origin)
+                : new ThreadHandOff(transactions, source.transaction(), source.handOff(), origin);
     }
 
     /**
@@ -264,6 +206,11 @@ public final class CalledServices {
          */
         @Nullable
         CarriedTransaction carriedTo(URI address);
+
+        /** Like {@link #carriedTo(URI)}, but a request with the HTTP method GET, HEAD or OPTIONS is no risk. */
+        default @Nullable CarriedTransaction carriedTo(String method, URI address) {
+            return carriedTo(address);
+        }
     }
 
     /**
@@ -348,15 +295,6 @@ public final class CalledServices {
         }
         String one = authority.toLowerCase(Locale.ROOT);
         return names.contains(one) || names.contains(PORT.matcher(one).replaceFirst(""));
-    }
-
-    static String authority(URI address) {
-        String host = address.getHost();
-        if (host == null) { // a name with an underscore, which URI takes for no host
-            return String.valueOf(address.getRawAuthority());
-        }
-        int port = address.getPort();
-        return host + ":" + (port >= 0 ? port : "https".equalsIgnoreCase(address.getScheme()) ? 443 : 80);
     }
 
     /** Names them, for messages. */

@@ -30,6 +30,7 @@ public final class ThreadHandOff implements AutoCloseable {
     private final TransactionManager transactions;
     private final @Nullable Transaction transaction;
     private final @Nullable ThreadHandOff outer;
+    private final IndependentWork.Origin handedBy;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Number of wrapped tasks that are running. Guarded by the lock, like the fields below. */
@@ -43,7 +44,8 @@ public final class ThreadHandOff implements AutoCloseable {
      * @param transaction null if the thread has none
      * @param outer the hand-off by which the thread has the transaction; null if it is the thread's own
      */
-    ThreadHandOff(TransactionManager transactions, @Nullable Transaction transaction, @Nullable ThreadHandOff outer) {
+    ThreadHandOff(TransactionManager transactions, @Nullable Transaction transaction, @Nullable ThreadHandOff outer, IndependentWork.Origin handedBy) {
+        this.handedBy = handedBy;
         this.transactions = transactions;
         this.transaction = transaction;
         this.outer = outer;
@@ -71,7 +73,7 @@ public final class ThreadHandOff implements AutoCloseable {
         count(1, false);
         OF_THREAD.set(this);
         try {
-            T result = work.get();
+            T result = handedBy.runElsewhere("ThreadHandOff", work);
             returned = true;
             return result;
         } finally {

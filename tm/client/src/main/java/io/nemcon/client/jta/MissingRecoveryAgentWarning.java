@@ -1,62 +1,79 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.node.host.Host;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAResource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Warns, once for each resource, if an XAResource is enlisted that no agent of this process recovers. Libraries enlist
- * resources that the application's authors never thought of, and nobody would notice before a crash. Thread-safe.
+ * Reports a risk if an XAResource is enlisted that no agent of this process recovers. Libraries enlist resources that
+ * the application's authors never thought of, and nobody would notice before a crash. Thread-safe.
  */
 final class MissingRecoveryAgentWarning {
 
-    /**
-     * The delay of the check, which gives a recovery agent that is just starting time to register with the coordinator.
-     */
-    private static final long CHECK_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final RiskKind KIND = RiskKind.RESOURCE_WITHOUT_AGENT;
 
+    /** The time that a recovery agent which is just starting gets to register with the coordinator. */
+    private static final long AGENT_START_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int RESOURCES_MAX = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(MissingRecoveryAgentWarning.class);
-
+    private final Host host;
     private final Sessions sessions;
     private final Workers workers;
+    private final RiskRegistry risks;
     private final Set<ResourceName> checkedResources = ConcurrentHashMap.newKeySet();
 
-    MissingRecoveryAgentWarning(Sessions sessions, Workers workers) {
+    MissingRecoveryAgentWarning(Host host, Sessions sessions, Workers workers, RiskRegistry risks) {
+        this.host = host;
         this.sessions = sessions;
         this.workers = workers;
+        this.risks = risks;
     }
 
     /**
-     * Schedules the check for a recovery agent, when a branch that can be prepared is first enlisted for the resource.
+     * Checks for a recovery agent, before a branch that can be prepared is started. Waits for a starting agent only if
+     * the risk would be refused, and otherwise checks in the background.
+     *
+     * @throws RiskRefusedException if the resource must not be enlisted
      */
-    void onEnlisted(ResourceName name, XAResource resource) {
-        if (checkedResources.contains(name)
-                || checkedResources.size() >= RESOURCES_MAX
-                || !checkedResources.add(name)) {
-            return;
-        }
+    void beforeEnlistment(ResourceName name, XAResource resource, long millisLeft) {
         String type = resource.getClass().getName();
-        workers.schedule(() -> warnIfNoAgent(name, type), CHECK_DELAY_NANOS);
+        if (sessions.isAgentOf(name)) {
+            risks.withdraw(KIND, name.value());
+        } else if (risks.refuses(KIND, name.value())) {
+            awaitAgent(name, Math.min(AGENT_START_NANOS, TimeUnit.MILLISECONDS.toNanos(millisLeft)));
+            if (!sessions.isAgentOf(name)) {
+                risks.check(KIND, name.value(), detail(name, type));
+            }
+        } else if (checkedResources.size() < RESOURCES_MAX && checkedResources.add(name)) {
+            workers.schedule(() -> reportIfNoAgent(name, type), AGENT_START_NANOS);
+        }
     }
 
-    private void warnIfNoAgent(ResourceName name, String type) {
-        if (!sessions.isAgentOf(name)) {
-            LOG.warn(
-                    "resource {} ({}) has no agent in this process to recover it: if the process dies during a commit,"
-                            + " the resource's branch stays in doubt, and keeps its locks or messages, until an"
-                            + " operator finishes it manually. Unless another process recovers it, register it at"
-                            + " startup: ParticipantAgent.of(nemcon).register(new XaRecoverableResource(\"{}\","
-                            + " sessions)), where 'sessions' opens a dedicated connection for the agent",
-                    name,
-                    type,
-                    name);
+    private void awaitAgent(ResourceName name, long nanos) {
+        TransactionDeadline wait = TransactionDeadline.fromNow(TimeUnit.NANOSECONDS.toMillis(nanos), host);
+        while (!sessions.isAgentOf(name) && wait.nanosLeft() > 0) {
+            wait.sleepUntil(host.nanoTime() + POLL_NANOS);
         }
+    }
+
+    private void reportIfNoAgent(ResourceName name, String type) {
+        if (!sessions.isAgentOf(name)) {
+            risks.report(KIND, name.value(), detail(name, type));
+        }
+    }
+
+    private static String detail(ResourceName name, String type) {
+        return "The resource " + name + " (" + type + ") has no agent in this process. Call"
+                + " ParticipantAgent.of(nemcon).register(new XaRecoverableResource(\"" + name + "\", sessions)), where"
+                + " 'sessions' opens a dedicated connection for the agent";
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
+import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
@@ -95,13 +96,14 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 workers,
                 threadTransactions,
                 threadLocks,
-                new MissingRecoveryAgentWarning(sessions, workers),
+                new MissingRecoveryAgentWarning(host, sessions, workers, risks),
                 config,
                 metrics,
                 new Warnings(),
                 new ServiceIdentity(config.name(), sessions),
                 inMemory,
                 risks);
+        HandedTask.addWriteChecks(risks, threadTransactions::current);
         this.joinedTransactions = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(environment, joinedTransactions, closeTimeout);
         this.lockWaitReporter = new WaitReporter(environment, this::forEachOpenTransaction);

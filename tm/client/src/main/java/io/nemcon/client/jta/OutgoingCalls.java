@@ -6,6 +6,9 @@ import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.internal.ServiceCallGuard;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.client.session.JoinRequests;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -20,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +40,12 @@ final class OutgoingCalls {
             "Let that service join (nemcon.services.join, or Nemcon's filter), or do not name"
                     + " it in nemcon.services.called, CalledServices or the predicate of PropagatingHttpClient";
 
-    /** Finds the path in the name of an HTTP call. */
-    private static final Pattern PATH = Pattern.compile("(://[^/]*)/.*");
+    /** What follows if the service of a call without a receipt has not joined, from the mildest to the strictest. */
+    private enum IfNotJoined {
+        NOTHING,
+        RISK,
+        ROLLBACK
+    }
 
     private final NemconTransaction transaction;
     private final TransactionDeadline deadline;
@@ -49,10 +55,10 @@ final class OutgoingCalls {
     private final Set<String> unreachedCalls = ConcurrentHashMap.newKeySet();
 
     /**
-     * The services whose join has been checked, each with whether it was required to join. Guarded by this, like the
+     * The services whose join has been checked, each with the strictest check so far. Guarded by this, like the
      * fields below.
      */
-    private final Map<String, Boolean> checkedServices = new HashMap<>();
+    private final Map<String, IfNotJoined> checkedServices = new HashMap<>();
 
     /**
      * The sessions that joined without confirming it in a reply, and have already been attributed to an earlier call.
@@ -101,10 +107,40 @@ final class OutgoingCalls {
         return first;
     }
 
+    /** @throws RiskRefusedException if the call must not be sent */
     ServiceCall beginCall(TransactionContext context) {
+        checkReleases(context);
+        unreachedCalls.removeIf(CallNames::isRead); // They must not use up the limit of that set.
         Call call = new Call(new NumberedCall(context, environment.host().randomLong()));
         unansweredCalls.add(call);
         return call;
+    }
+
+    /** A context has no join key if the group or the transaction includes a process of an older release. */
+    private void checkReleases(TransactionContext context) {
+        if (context.hasJoinKey()) {
+            environment.risks().withdraw(RiskKind.OLDER_RELEASE, "");
+            return;
+        }
+        Risk risk = report(
+                RiskKind.OLDER_RELEASE,
+                "",
+                "Calls of services carry no join keys, because a node or an application of this group runs an older"
+                        + " release of Nemcon. Until it is upgraded, a request with a guessed header nemcon-tx can join"
+                        + " a transaction, so remove that header from requests that come from outside");
+        if (risk.status() == Risk.Status.REFUSED) {
+            throw new RiskRefusedException(risk);
+        }
+    }
+
+    /** Reports a risk, and marks the transaction for rollback if it is refused. */
+    private Risk report(RiskKind kind, String subject, String detail) {
+        Risk risk = environment.risks().report(kind, subject, detail);
+        if (risk.status() == Risk.Status.REFUSED) {
+            transaction.markForRollback(
+                    new RollbackCause(Reason.APPLICATION, risk.message(), new RiskRefusedException(risk)));
+        }
+        return risk;
     }
 
     /** Whether any call has had no reply, including one that has failed without a reply. */
@@ -112,14 +148,14 @@ final class OutgoingCalls {
         return !unansweredCalls.isEmpty();
     }
 
-    private void checkServiceJoined(String service, boolean mustJoin) {
+    private void checkServiceJoined(String service, IfNotJoined consequence) {
         CompletableFuture<Void> checked = new CompletableFuture<>();
         synchronized (this) {
-            Boolean before = checkedServices.get(service);
-            if (before != null && (before || !mustJoin)) {
+            IfNotJoined before = checkedServices.get(service);
+            if (before != null && before.compareTo(consequence) >= 0) {
                 return;
             }
-            checkedServices.put(service, mustJoin);
+            checkedServices.put(service, consequence);
             pendingJoinChecks = CompletableFuture.allOf(pendingJoinChecks, checked);
         }
         JoinRequests requests = environment.sessions().joinRequests();
@@ -127,9 +163,9 @@ final class OutgoingCalls {
                 .whenComplete((joins, failure) -> {
                     try {
                         if (failure == null) {
-                            joins.ifPresent(sessions -> evaluateJoinCheck(service, mustJoin, sessions));
+                            joins.ifPresent(sessions -> evaluateJoinCheck(service, consequence, sessions));
                         } else {
-                            warnOnce(service, "the group did not answer whether it has joined");
+                            reportUnconfirmed(service, consequence, "the group did not answer whether it has joined");
                         }
                     } finally {
                         checked.complete(null);
@@ -138,24 +174,24 @@ final class OutgoingCalls {
     }
 
     /**
-     * Marks the transaction for rollback if a service that had to join certainly has not, and warns if that is
+     * Marks the transaction for rollback if a service that had to join certainly has not, and reports a risk if that is
      * uncertain. Only the process that began the transaction can be certain, because any other may have called back to
      * it, which logs no join.
      */
-    private void evaluateJoinCheck(String service, boolean mustJoin, List<SessionId> joined) {
+    private void evaluateJoinCheck(String service, IfNotJoined consequence, List<SessionId> joined) {
         Set<SessionId> withoutReceipt = new HashSet<>(joined);
         participants.otherSessions().forEach(withoutReceipt::remove);
         withoutReceipt.remove(participants.ownSession());
         boolean certain;
         synchronized (this) {
             if (sessionsMatchedToCalls.addAll(withoutReceipt)) {
-                checkedServices.put(service, true);
+                checkedServices.put(service, IfNotJoined.ROLLBACK);
                 return;
             }
             certain = withoutReceipt.isEmpty() && !servedCallback && !(transaction instanceof JoinedTransaction);
         }
-        if (!mustJoin || !certain) {
-            warnOnce(service, "the group knows no join that belongs to that call");
+        if (consequence != IfNotJoined.ROLLBACK || !certain) {
+            reportUnconfirmed(service, consequence, "the group knows no join that belongs to that call");
             return;
         }
         String reason = service + " has not joined the transaction, so whatever it did is committed independently. "
@@ -164,19 +200,26 @@ final class OutgoingCalls {
         transaction.markForRollback(new RollbackCause(Reason.APPLICATION, reason));
     }
 
-    private void warnOnce(String service, String detail) {
-        if (environment.warnings().isFirstOccurrence("receipt of " + service)) {
-            LOG.warn(
-                    "{}: {} did not confirm that it has joined, and {}. Its work may not roll back with the"
-                            + " transaction. {}. This is logged once for each service",
-                    transaction,
-                    service,
-                    detail,
-                    NOT_JOINED_ADVICE);
+    private void reportUnconfirmed(String service, IfNotJoined consequence, String finding) {
+        String detail = service + " did not confirm that it has joined, and " + finding;
+        if (consequence == IfNotJoined.NOTHING) {
+            LOG.debug("{}: {}", transaction, detail);
+        } else if (environment.inMemoryLedger()) {
+            environment
+                    .risks()
+                    .notChecked(
+                            RiskKind.UNCONFIRMED_CALL,
+                            CallNames.asSubject(service),
+                            "No other process can join the transactions of a ledger in memory");
+        } else {
+            report(RiskKind.UNCONFIRMED_CALL, CallNames.asSubject(service), detail + ". " + NOT_JOINED_ADVICE);
         }
     }
 
-    /** Called at the end of each call that this process serves, and of the transaction. */
+    /**
+     * Called at the end of each call that this process serves, and of the transaction. This is not a risk, because
+     * services with separate tables may share a database, and Nemcon does not see which tables they use.
+     */
     void warnOfSharedDatabases() {
         for (ResourceName resource : participants.resourcesWrittenByOthers()) {
             if (environment.warnings().isFirstOccurrence("shared database " + resource)) {
@@ -191,18 +234,16 @@ final class OutgoingCalls {
         }
     }
 
-    /** A fallback may be right to go on without the service, so this is no reason for a rollback. */
-    private void warnOfUnreachedCalls() {
+    /** A fallback may be right to go on without the service, so this is a risk, and not always a rollback. */
+    private void reportUnreachedCalls() {
         for (String call : unreachedCalls) {
-            if (environment
-                    .warnings()
-                    .isFirstOccurrence("unreached " + PATH.matcher(call).replaceFirst("$1"))) {
-                LOG.warn(
-                        "{} is being committed without the work of the call {}, which could not connect. If that work is"
-                                + " needed, throw an exception or call setRollbackOnly() where the call fails or its"
-                                + " fallback answers. This is logged once for each service",
-                        transaction,
-                        call);
+            if (!CallNames.isRead(call)) {
+                report(
+                        RiskKind.IGNORED_FAILED_CALL,
+                        CallNames.serviceOf(call),
+                        "A transaction is being committed without the work of the call " + call + ", which could not"
+                                + " connect. If that work is needed, throw an exception or call setRollbackOnly() where"
+                                + " the call fails or its fallback answers");
             }
         }
     }
@@ -221,7 +262,7 @@ final class OutgoingCalls {
     void awaitChecks(boolean commits) {
         warnOfSharedDatabases();
         if (commits && !unreachedCalls.isEmpty() && transaction.getStatus() == Status.STATUS_ACTIVE) {
-            warnOfUnreachedCalls();
+            reportUnreachedCalls();
         }
         CompletableFuture<?> pending;
         synchronized (this) {
@@ -241,6 +282,9 @@ final class OutgoingCalls {
 
         /** Whether one of Nemcon's clients sends the call. It then reports the result to its own guard. */
         private volatile boolean hasGuard;
+
+        /** False once a reply has shown that the call only reads. */
+        private volatile boolean modifies = true;
 
         private final Runnable onWork = transaction.control().beginWorkBeyondSavepoints("the work of another service");
 
@@ -280,6 +324,7 @@ final class OutgoingCalls {
         @Override
         public void replied(String service, boolean succeeded, boolean mayWrite, @Nullable String receiptHeader) {
             unansweredCalls.remove(this);
+            modifies = mayWrite;
             ServiceCall.super.replied(service, succeeded, mayWrite, receiptHeader);
         }
 
@@ -303,8 +348,11 @@ final class OutgoingCalls {
             if (mustJoin) {
                 onWork.run();
             }
-            checkServiceJoined(
-                    service, mustJoin && !environment.inMemoryLedger()); // Tests call stubs, which cannot join.
+            if (mustJoin && !environment.inMemoryLedger()) { // Tests call stubs, which cannot join.
+                checkServiceJoined(service, IfNotJoined.ROLLBACK);
+            } else {
+                checkServiceJoined(service, modifies ? IfNotJoined.RISK : IfNotJoined.NOTHING);
+            }
         }
     }
 }

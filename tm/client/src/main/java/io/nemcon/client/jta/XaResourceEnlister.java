@@ -1,7 +1,10 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.branch.NamedXaResource;
+import io.nemcon.client.branch.OnePhaseOnly;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.host.Host;
@@ -104,9 +107,10 @@ final class XaResourceEnlister {
 
     private void startBranch(XAResource resource, ResourceName name, BranchContext context)
             throws XAException, SQLException {
+        requireRecoveryAgent(resource, name, context);
         @Nullable XAException[] thrown = new XAException[1];
         try {
-            Enlistment begun = branches.enlist(
+            branches.enlist(
                     new ResourceIdentityKey(resource),
                     name,
                     resource instanceof NamedXaResource named && named.isBroker(),
@@ -119,14 +123,25 @@ final class XaResourceEnlister {
                         }
                     },
                     context);
-            if (begun.branch().twoPhase()) {
-                missingAgentWarning.onEnlisted(name, resource);
-            }
         } catch (SQLException refused) {
             if (thrown[0] != null) {
                 throw thrown[0];
             }
             throw refused;
+        }
+    }
+
+    /** A resource that cannot prepare leaves nothing in doubt. */
+    private void requireRecoveryAgent(XAResource resource, ResourceName name, BranchContext context)
+            throws SQLException {
+        if (resource instanceof OnePhaseOnly || (resource instanceof NamedXa named && named.onePhaseOnly())) {
+            return;
+        }
+        try {
+            missingAgentWarning.beforeEnlistment(name, resource, context.millisLeft());
+        } catch (RiskRefusedException refused) {
+            context.setRollbackOnly("resource " + name + " is not enlisted", refused);
+            throw new SQLException(refused.getMessage(), refused);
         }
     }
 

@@ -75,10 +75,7 @@ final class JoinKeySupport {
         if (known && !knownToAll) {
             LOG.info("calls of services carry join keys from now on");
         } else if (!known && knownToAll) {
-            LOG.warn(
-                    "calls of services carry no join keys, because a node or an application of this group runs an older"
-                            + " release of Nemcon. Until it is upgraded, a request with a guessed header nemcon-tx can join"
-                            + " a transaction, so remove that header from requests that come from outside");
+            LOG.info("calls of services carry no join keys, because this group includes an older release of Nemcon");
         }
         knownToAll = known;
         validUntilNanos = asOfNanos + VALID_NANOS;

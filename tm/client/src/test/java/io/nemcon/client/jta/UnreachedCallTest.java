@@ -7,9 +7,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.ServiceCallGuard;
+import io.nemcon.client.risk.Risks;
 import jakarta.transaction.TransactionManager;
 import java.net.ConnectException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,11 +23,12 @@ class UnreachedCallTest {
 
     private final Nemcon nemcon = Nemcon.open(NemconConfig.inMemory());
     private final TransactionManager transactions = nemcon.transactionManager();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(OutgoingCalls.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(Risks.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
     @BeforeEach
     void captureLog() {
+        RiskRegistry.of(nemcon.risks()).log().summarize(List.of());
         log.start();
         logger.addAppender(log);
     }

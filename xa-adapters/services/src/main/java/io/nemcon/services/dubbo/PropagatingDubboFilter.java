@@ -4,6 +4,7 @@ import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
+import io.nemcon.services.IndependentWork;
 import io.nemcon.services.InstanceAffinity;
 import org.apache.dubbo.common.URL;
 import org.apache.dubbo.common.constants.CommonConstants;
@@ -33,17 +34,38 @@ import org.jspecify.annotations.Nullable;
 @Activate(group = CommonConstants.CONSUMER)
 public final class PropagatingDubboFilter implements ClusterFilter {
 
+    /** Dubbo calls these itself, on the thread that first uses a reference. */
+    private static final String METADATA_SERVICES = "org.apache.dubbo.metadata.";
+
     private @Nullable CalledServices called;
+    private @Nullable IndependentWork independent;
 
     /** Called by Dubbo, with a bean of Spring's of this name or the one that was registered. */
     public void setNemconCalledServices(@Nullable CalledServices services) {
         called = services;
     }
 
+    /** Called by Dubbo in the same way. It checks the calls of an application that has no {@link CalledServices}. */
+    public void setNemconIndependentWork(@Nullable IndependentWork work) {
+        independent = work;
+    }
+
+    private @Nullable CarriedTransaction carriedTo(String service) {
+        if (service.startsWith(METADATA_SERVICES)) {
+            return null;
+        }
+        if (called != null) {
+            return called.carriedTo(service);
+        }
+        if (independent != null) {
+            independent.ofThisThread().beforeCall(service);
+        }
+        return null;
+    }
+
     @Override
     public Result invoke(Invoker<?> invoker, Invocation invocation) {
-        CarriedTransaction carried =
-                called == null ? null : called.carriedTo(invoker.getInterface().getName());
+        CarriedTransaction carried = carriedTo(invoker.getInterface().getName());
         if (carried == null) {
             return invoker.invoke(invocation);
         }

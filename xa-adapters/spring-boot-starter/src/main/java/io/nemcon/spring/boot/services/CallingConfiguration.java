@@ -19,11 +19,6 @@ import org.springframework.core.env.Environment;
 class CallingConfiguration {
 
     @Bean
-    static ReportingExecutors nemconReportingExecutors(ConfigurableListableBeanFactory beans) {
-        return new ReportingExecutors(beans);
-    }
-
-    @Bean
     @ConditionalOnClass(name = "org.apache.dubbo.config.spring.context.DubboDeployApplicationListener")
     RequestsEndBeforeDubbo nemconRequestsEndBeforeDubbo(ApplicationContext context, Environment environment) {
         Duration timeout = Binder.get(environment)

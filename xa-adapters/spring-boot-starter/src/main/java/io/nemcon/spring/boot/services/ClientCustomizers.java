@@ -24,11 +24,24 @@ import org.springframework.web.reactive.function.client.WebClient;
  * customizers in different packages, so they are made by their names. Without an order they come last, and see requests
  * that others repeat.
  */
-final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
+class ClientCustomizers implements ImportBeanDefinitionRegistrar {
 
     private static final String SPRING_BOOT = "org.springframework.boot.";
     private static final String REST_CLIENT = "org.springframework.web.client.RestClient";
     private static final String WEB_CLIENT = "org.springframework.web.reactive.function.client.WebClient";
+
+    /** Registers customizers that change no request, and only report those that leave a transaction. */
+    static final class Checking extends ClientCustomizers {
+
+        @Override
+        boolean propagates() {
+            return false;
+        }
+    }
+
+    boolean propagates() {
+        return true;
+    }
 
     @Override
     public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
@@ -64,14 +77,15 @@ final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
         }
     }
 
-    private static void register(BeanDefinitionRegistry registry, String name) {
+    private void register(BeanDefinitionRegistry registry, String name) {
         ClassLoader loader = ClientCustomizers.class.getClassLoader();
         if (ClassUtils.isPresent(SPRING_BOOT + name, loader)) {
             Class<?> type = ClassUtils.resolveClassName(SPRING_BOOT + name, loader);
             RootBeanDefinition definition = new RootBeanDefinition(Customizer.class);
             definition.setTargetType(ResolvableType.forClassWithGenerics(Customizer.class, type));
             definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
-            registry.registerBeanDefinition("nemcon." + name, definition);
+            definition.getConstructorArgumentValues().addIndexedArgumentValue(1, propagates());
+            registry.registerBeanDefinition((propagates() ? "nemcon." : "nemcon.checking.") + name, definition);
         }
     }
 
@@ -79,9 +93,11 @@ final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
     static final class Customizer<T> implements FactoryBean<T>, BeanFactoryAware {
 
         private final Class<T> type;
+        private final boolean propagates;
         private @Nullable BeanFactory beans;
 
-        Customizer(Class<T> type) {
+        Customizer(Class<T> type, boolean propagates) {
+            this.propagates = propagates;
             this.type = type;
         }
 
@@ -102,8 +118,7 @@ final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
                     new Class<?>[] {type},
                     (self, method, arguments) -> switch (method.getName()) {
                         case "customize" -> {
-                            customize(
-                                    arguments[0], Objects.requireNonNull(beans).getBean(CalledServices.class));
+                            customize(arguments[0], Objects.requireNonNull(beans));
                             yield null;
                         }
                         case "equals" -> self == arguments[0];
@@ -112,7 +127,17 @@ final class ClientCustomizers implements ImportBeanDefinitionRegistrar {
                     }));
         }
 
-        private void customize(Object client, CalledServices called) {
+        private void customize(Object client, BeanFactory factory) {
+            if (propagates) {
+                addPropagation(client, factory.getBean(CalledServices.class));
+            } else if (type.getSimpleName().equals("WebClientCustomizer")) {
+                factory.getBean(WebClientCheck.class).addTo(client);
+            } else {
+                factory.getBean(RestClientCheck.class).addTo(client);
+            }
+        }
+
+        private void addPropagation(Object client, CalledServices called) {
             switch (type.getSimpleName()) {
                 case "RestClientCustomizer" -> BlockingClients.restClient(client, called);
                 case "RestTemplateCustomizer" -> BlockingClients.restTemplate(client, called);

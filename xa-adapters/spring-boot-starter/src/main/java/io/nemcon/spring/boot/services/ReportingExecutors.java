@@ -1,65 +1,127 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.services.CalledServices;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.services.IndependentWork;
+import java.lang.reflect.Field;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.NativeDetector;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets Spring's executors report the service calls of tasks that a transaction hands to them, as {@code @Async} does.
- * The executors are proxied, because their one task decorator belongs to the application. Subclasses are left alone,
- * because they may depend on the class of a task. Thread-safe.
+ * Lets Spring's executors check the writes and calls of tasks that a transaction hands to them. It puts a task
+ * decorator around the application's own, so that each bean keeps its class and identity. Thread-safe.
  */
-final class ReportingExecutors implements BeanPostProcessor, SmartInitializingSingleton {
+final class ReportingExecutors implements BeanPostProcessor {
 
-    private static final Set<Class<?>> EXECUTORS = Set.of(ThreadPoolTaskExecutor.class, SimpleAsyncTaskExecutor.class);
+    /** Other queues, such as those with priorities, may depend on the class of a task. */
+    private static final Set<Class<?>> PLAIN_QUEUES =
+            Set.of(LinkedBlockingQueue.class, ArrayBlockingQueue.class, SynchronousQueue.class);
 
-    private final ConfigurableListableBeanFactory beans;
+    private final DeferredChecks checks;
 
-    /** Null during startup, when executors may be creating beans. */
-    private volatile @Nullable CalledServices services;
-
-    ReportingExecutors(ConfigurableListableBeanFactory beans) {
-        this.beans = beans;
+    ReportingExecutors(DeferredChecks checks) {
+        this.checks = checks;
     }
 
     @Override
-    public void afterSingletonsInstantiated() {
-        services = beans.getBean(CalledServices.class);
-    }
-
-    @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!EXECUTORS.contains(bean.getClass()) || NativeDetector.inNativeImage()) {
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (AopUtils.isAopProxy(bean)) {
             return bean;
         }
-        ProxyFactory proxy = new ProxyFactory(bean);
-        proxy.setProxyTargetClass(true); // Applications and Micrometer ask for these by their class.
-        proxy.addAdvice((MethodInterceptor) this::invoke);
-        return proxy.getProxy(beans.getBeanClassLoader());
-    }
-
-    private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        CalledServices called = services;
-        String name = call.getMethod().getName();
-        if ((name.equals("execute") || name.startsWith("submit")) && called != null) {
-            Object[] arguments = call.getArguments();
-            Class<?> type = call.getMethod().getParameterTypes()[0];
-            if (type == Callable.class && arguments[0] instanceof Callable<?> task) {
-                arguments[0] = called.reportingCalls(task);
-            } else if (arguments[0] instanceof Runnable task) {
-                arguments[0] = called.reportingCalls(task);
+        if (bean instanceof ThreadPoolTaskExecutor pool) {
+            Field field = decoratorField(ThreadPoolTaskExecutor.class);
+            if (field != null) {
+                pool.setTaskDecorator(decorator(
+                        name,
+                        (TaskDecorator) ReflectionUtils.getField(field, pool),
+                        () -> PLAIN_QUEUES.contains(
+                                pool.getThreadPoolExecutor().getQueue().getClass())));
+            }
+        } else if (bean instanceof SimpleAsyncTaskExecutor simple) {
+            Field field = decoratorField(SimpleAsyncTaskExecutor.class);
+            if (field != null) {
+                simple.setTaskDecorator(
+                        decorator(name, (TaskDecorator) ReflectionUtils.getField(field, simple), () -> true));
             }
         }
-        return call.proceed();
+        return bean;
+    }
+
+    /** An application's handler of rejected tasks may depend on their class, so it gets them as they were. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (isInitializedPool(bean)) {
+            ThreadPoolExecutor pool = ((ThreadPoolTaskExecutor) bean).getThreadPoolExecutor();
+            RejectedExecutionHandler handler = pool.getRejectedExecutionHandler();
+            if (handler.getClass().getEnclosingClass() != ThreadPoolExecutor.class) {
+                pool.setRejectedExecutionHandler((task, full) ->
+                        handler.rejectedExecution(task instanceof Watched watched ? watched.task() : task, full));
+            }
+        }
+        return bean;
+    }
+
+    /** Reads the field, because a mock or a proxy has no pool, and must not be called. */
+    private static boolean isInitializedPool(Object bean) {
+        Field field = bean instanceof ThreadPoolTaskExecutor
+                ? accessibleField(ThreadPoolTaskExecutor.class, "threadPoolExecutor")
+                : null;
+        return field != null && ReflectionUtils.getField(field, bean) != null;
+    }
+
+    /** Spring has no getter for the decorator. */
+    private static @Nullable Field decoratorField(Class<?> executor) {
+        return accessibleField(executor, "taskDecorator");
+    }
+
+    /** Returns null in a native image that does not have the field. */
+    private static @Nullable Field accessibleField(Class<?> type, String name) {
+        Field field = ReflectionUtils.findField(type, name);
+        return field != null && field.trySetAccessible() ? field : null;
+    }
+
+    private TaskDecorator decorator(String name, @Nullable TaskDecorator own, BooleanSupplier takesAnyTask) {
+        String subject = name.replaceAll("[,\\s]+", "-");
+        return task -> {
+            Runnable decorated = own == null ? task : own.decorate(task);
+            // A listener container starts its further consumers while it receives a message in a transaction.
+            IndependentWork work = task instanceof SchedulingAwareRunnable ? null : checks.inTransaction();
+            if (work == null) {
+                return decorated;
+            }
+            if (!takesAnyTask.getAsBoolean()) {
+                checks.notChecked(
+                        RiskKind.WORK_ON_OTHER_THREAD,
+                        subject,
+                        "A transaction hands a task to this executor, whose custom queue may depend on the task's class");
+                return decorated;
+            }
+            return new Watched(decorated, work.watching(subject, decorated));
+        };
+    }
+
+    private record Watched(Runnable task, Runnable checked) implements Runnable {
+
+        @Override
+        public void run() {
+            checked.run();
+        }
+
+        @Override
+        public String toString() {
+            return task.toString();
+        }
     }
 }

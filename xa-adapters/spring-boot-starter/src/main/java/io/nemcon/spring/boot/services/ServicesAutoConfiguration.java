@@ -42,7 +42,7 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 @AutoConfiguration(after = NemconAutoConfiguration.class)
 @ConditionalOnBean(Nemcon.class)
 @EnableConfigurationProperties(ServicesProperties.class)
-@Import({CalledServicesConfiguration.class, CallingConfiguration.class})
+@Import({CalledServicesConfiguration.class, CallingConfiguration.class, IndependentWorkConfiguration.class})
 public class ServicesAutoConfiguration {
 
     /** Instances may have client names of their own, but they share the name by which load balancers find them. */

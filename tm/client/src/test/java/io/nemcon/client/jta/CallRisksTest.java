@@ -1,0 +1,187 @@
+package io.nemcon.client.jta;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.NamedXa;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.http.PropagatingHttpClient;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.node.host.Host;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.TransactionManager;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The risks that a caller finds in the results of its service calls. */
+class CallRisksTest {
+
+    private final FakeXa database = new FakeXa();
+
+    @TempDir
+    private Path folder;
+
+    private Nemcon open(RiskPolicy policy, String... accepted) {
+        return Nemcon.open(
+                NemconConfig.embedded(folder).risks(policy).acceptedRisks("resource-without-agent", accepted));
+    }
+
+    private void beginAndWrite(Nemcon nemcon) throws Exception {
+        nemcon.transactionManager().begin();
+        nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("orders", database));
+    }
+
+    private void assertRollsBack(TransactionManager transactions) {
+        assertThatThrownBy(transactions::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasRootCauseInstanceOf(RiskRefusedException.class);
+        assertThat(database.calls).noneMatch(call -> call.contains("commit")).anyMatch(call -> call.contains("rollback"));
+    }
+
+    private static List<String> risksOf(Nemcon nemcon) {
+        return nemcon.risks().needingAttention().stream().map(Risk::key).toList();
+    }
+
+    private static void declinedCall(Nemcon nemcon, String method) {
+        ServiceCall call = nemcon.propagation().beginCall();
+        String receipt = new Receipt(call.numbered().number(), Receipt.Kind.DECLINED).toHeader();
+        call.repliedOverHttp("stock:80", method, 200, receipt);
+    }
+
+    private static int closedPort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static void ignoreFailedCall(Nemcon nemcon, String method, int port) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/take"))
+                .method(method, BodyPublishers.noBody())
+                .build();
+        HttpClient http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation());
+        assertThatThrownBy(() -> http.send(request, BodyHandlers.discarding())).isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void aModifyingCallThatTheServiceHasNotJoinedIsReported() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.WARN)) {
+            beginAndWrite(nemcon);
+            declinedCall(nemcon, "POST");
+            nemcon.transactionManager().commit();
+            assertThat(risksOf(nemcon)).containsExactly(RiskKind.UNCONFIRMED_CALL.id() + ":stock:80");
+        }
+    }
+
+    @Test
+    void aRefusedUnconfirmedCallRollsBackEvenAfterAReadOfTheSameService() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE)) {
+            beginAndWrite(nemcon);
+            declinedCall(nemcon, "GET");
+            declinedCall(nemcon, "POST");
+            assertRollsBack(nemcon.transactionManager());
+        }
+    }
+
+    @Test
+    void readsThatAreUnconfirmedOrFailAreNoRisk() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE)) {
+            beginAndWrite(nemcon);
+            declinedCall(nemcon, "GET");
+            nemcon.propagation().beginCall().repliedOverHttp("prices:80", "GET", 200, null);
+            ignoreFailedCall(nemcon, "GET", closedPort());
+            nemcon.transactionManager().commit();
+            assertThat(risksOf(nemcon)).isEmpty();
+        }
+    }
+
+    @Test
+    void aStubThatATestCallsWithALedgerInMemoryIsNotChecked() throws Exception {
+        try (Nemcon nemcon =
+                Nemcon.open(NemconConfig.inMemory().risks(RiskPolicy.REFUSE).acceptedRisks("in-memory-ledger"))) {
+            beginAndWrite(nemcon);
+            nemcon.propagation().beginCall().repliedOverHttp("stock:80", "POST", 200, null);
+            nemcon.transactionManager().commit();
+            assertThat(nemcon.risks().list())
+                    .filteredOn(risk -> risk.kind() == RiskKind.UNCONFIRMED_CALL)
+                    .extracting(Risk::status)
+                    .containsExactly(Risk.Status.NOT_CHECKED);
+        }
+    }
+
+    @Test
+    void aRefusedCommitAfterAnIgnoredFailureRollsBack() throws Exception {
+        int port = closedPort();
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE)) {
+            beginAndWrite(nemcon);
+            ignoreFailedCall(nemcon, "POST", port);
+            assertRollsBack(nemcon.transactionManager());
+            assertThat(risksOf(nemcon)).containsExactly(RiskKind.IGNORED_FAILED_CALL.id() + ":127.0.0.1:" + port);
+        }
+    }
+
+    @Test
+    void aFallbackThatIsAcceptedForItsServiceCommits() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE, "ignored-failed-call:127.0.0.1")) {
+            beginAndWrite(nemcon);
+            ignoreFailedCall(nemcon, "POST", closedPort());
+            nemcon.transactionManager().commit();
+            assertThat(database.calls).anyMatch(call -> call.contains("commit"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST http://stock:8080/take/1.json, stock:8080",
+        "PUT stock/take, stock",
+        "shop.Stock/Take, shop.Stock",
+        "shop.StockService.take, shop.StockService"
+    })
+    void theSubjectOfAFailedCallIsItsService(String call, String service) {
+        assertThat(CallNames.serviceOf(call)).isEqualTo(service);
+    }
+
+    /** The fixture's ledger has the first version, as it does while one node has not been upgraded. */
+    @Test
+    void aCallInAGroupWithAnOlderNodeIsRefusedBeforeItIsSent() throws Exception {
+        RiskRegistry risks = new RiskRegistry(RiskPolicy.REFUSE, List.of("resource-without-agent"), false);
+        try (JtaFixture fixture = new JtaFixture();
+                NemconTransactionManager manager = new NemconTransactionManager(
+                        Host.real(),
+                        fixture.sessions,
+                        new ThreadHolds(),
+                        new JtaConfig("rig", Duration.ofMinutes(5), 64, 16, 1_000),
+                        MetricSink.NONE,
+                        Duration.ZERO,
+                        false,
+                        risks)) {
+            manager.begin();
+            manager.getTransaction().enlistResource(new NamedXa("orders", database));
+            assertThatThrownBy(manager.propagation()::beginCall).isInstanceOf(RiskRefusedException.class);
+            assertRollsBack(manager);
+            assertThat(risks.needingAttention()).extracting(Risk::kind).containsExactly(RiskKind.OLDER_RELEASE);
+        }
+    }
+}

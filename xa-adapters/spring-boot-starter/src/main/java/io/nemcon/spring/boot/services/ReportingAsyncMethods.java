@@ -1,0 +1,76 @@
+package io.nemcon.spring.boot.services;
+
+import io.nemcon.services.IndependentWork;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.concurrent.Callable;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Checks the writes and calls of {@code @Async} methods that a transaction calls, whichever executor runs them. One
+ * interceptor runs before Spring's, on the caller's thread, and one after it, on the executor's. This post-processor has
+ * no order, so that it follows the one that creates the proxies. Thread-safe.
+ */
+final class ReportingAsyncMethods implements BeanPostProcessor {
+
+    private static final String CHECKED_CALL = ReportingAsyncMethods.class.getName();
+
+    private final DeferredChecks checks;
+
+    ReportingAsyncMethods(DeferredChecks checks) {
+        this.checks = checks;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (!(bean instanceof Advised proxy) || proxy.isFrozen()) {
+            return bean;
+        }
+        Advisor[] advisors = proxy.getAdvisors();
+        for (int index = advisors.length - 1; index >= 0; index--) {
+            if (advisors[index] instanceof AsyncAnnotationAdvisor async) {
+                MethodInterceptor before = this::onCallersThread;
+                MethodInterceptor after = ReportingAsyncMethods::onExecutorsThread;
+                proxy.addAdvisor(index + 1, new DefaultPointcutAdvisor(async.getPointcut(), after));
+                proxy.addAdvisor(index, new DefaultPointcutAdvisor(async.getPointcut(), before));
+            }
+        }
+        return bean;
+    }
+
+    private @Nullable Object onCallersThread(MethodInvocation call) throws Throwable {
+        IndependentWork work = checks.inTransaction();
+        if (work != null && call instanceof ProxyMethodInvocation shared) {
+            String method = ClassUtils.getShortName(call.getMethod().getDeclaringClass()) + "."
+                    + call.getMethod().getName();
+            Callable<@Nullable Object> rest = () -> proceed(call);
+            shared.setUserAttribute(CHECKED_CALL, work.watching(method, rest));
+        }
+        return call.proceed();
+    }
+
+    private static @Nullable Object onExecutorsThread(MethodInvocation call) throws Throwable {
+        return call instanceof ProxyMethodInvocation shared
+                        && shared.getUserAttribute(CHECKED_CALL) instanceof Callable<?> checked
+                ? checked.call()
+                : call.proceed();
+    }
+
+    private static @Nullable Object proceed(MethodInvocation call) throws Exception {
+        try {
+            return call.proceed();
+        } catch (Exception | Error failed) {
+            throw failed;
+        } catch (Throwable unusual) {
+            throw new UndeclaredThrowableException(unusual);
+        }
+    }
+}
