@@ -44,7 +44,11 @@ public final class ThreadHandOff implements AutoCloseable {
      * @param transaction null if the thread has none
      * @param outer the hand-off by which the thread has the transaction; null if it is the thread's own
      */
-    ThreadHandOff(TransactionManager transactions, @Nullable Transaction transaction, @Nullable ThreadHandOff outer, IndependentWork.Origin handedBy) {
+    ThreadHandOff(
+            TransactionManager transactions,
+            @Nullable Transaction transaction,
+            @Nullable ThreadHandOff outer,
+            IndependentWork.Origin handedBy) {
         this.handedBy = handedBy;
         this.transactions = transactions;
         this.transaction = transaction;

@@ -286,6 +286,8 @@ final class OutgoingCalls {
         /** False once a reply has shown that the call only reads. */
         private volatile boolean modifies = true;
 
+        private volatile boolean overHttp;
+
         private final Runnable onWork = transaction.control().beginWorkBeyondSavepoints("the work of another service");
 
         Call(NumberedCall numbered) {
@@ -315,6 +317,7 @@ final class OutgoingCalls {
 
         @Override
         public void repliedOverHttp(String service, String method, int status, @Nullable String receiptHeader) {
+            overHttp = true;
             ServiceCall.super.repliedOverHttp(service, method, status, receiptHeader);
             if (!hasGuard) {
                 createGuard().onHttpResponse(method + " " + service, status);
@@ -349,9 +352,25 @@ final class OutgoingCalls {
                 onWork.run();
             }
             if (mustJoin && !environment.inMemoryLedger()) { // Tests call stubs, which cannot join.
+                reportIfReceiptWasDue(service);
                 checkServiceJoined(service, IfNotJoined.ROLLBACK);
             } else {
                 checkServiceJoined(service, modifies ? IfNotJoined.RISK : IfNotJoined.NOTHING);
+            }
+        }
+
+        /**
+         * Every service that can read a join key sends receipts. A join that the group knows is then no proof, because
+         * the service may have redirected the request to a host that has done the work by itself.
+         */
+        private void reportIfReceiptWasDue(String service) {
+            if (overHttp && numbered.context().hasJoinKey()) {
+                report(
+                        RiskKind.UNCONFIRMED_CALL,
+                        CallNames.asSubject(service),
+                        "The reply of " + service + " to a modifying request has no header " + Receipt.HEADER
+                                + ". It may come from another host, if the HTTP client follows redirects"
+                                + " (spring.http.client.redirects=dont-follow). " + NOT_JOINED_ADVICE);
             }
         }
     }

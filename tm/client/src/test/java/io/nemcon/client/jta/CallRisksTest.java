@@ -58,7 +58,9 @@ class CallRisksTest {
         assertThatThrownBy(transactions::commit)
                 .isInstanceOf(RollbackException.class)
                 .hasRootCauseInstanceOf(RiskRefusedException.class);
-        assertThat(database.calls).noneMatch(call -> call.contains("commit")).anyMatch(call -> call.contains("rollback"));
+        assertThat(database.calls)
+                .noneMatch(call -> call.contains("commit"))
+                .anyMatch(call -> call.contains("rollback"));
     }
 
     private static List<String> risksOf(Nemcon nemcon) {

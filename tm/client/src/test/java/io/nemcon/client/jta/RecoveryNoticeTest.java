@@ -119,7 +119,8 @@ class RecoveryNoticeTest {
             transactions.begin();
             Thread enlisting = Thread.currentThread();
             CompletableFuture<?> agent = CompletableFuture.runAsync(() -> {
-                Awaitility.await().until(() -> Arrays.toString(enlisting.getStackTrace()).contains("awaitAgent"));
+                Awaitility.await()
+                        .until(() -> Arrays.toString(enlisting.getStackTrace()).contains("awaitAgent"));
                 nemcon.agentPort()
                         .request(new SessionCommand.RegisterAgent(new ResourceName("mails"), 1))
                         .join();

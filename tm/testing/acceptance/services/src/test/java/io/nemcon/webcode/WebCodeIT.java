@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.sun.net.httpserver.HttpServer;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.ThreadHandOff;
 import io.nemcon.webcode.WebService.Methods;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +45,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** Ordinary web code around a call leaves no half work, or is reported. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -243,6 +252,32 @@ class WebCodeIT {
         order(() -> CompletableFuture.supplyAsync(call, executor).join());
         order(() -> CompletableFuture.supplyAsync(call, executor).join());
         assertThat(log.getAll()).containsOnlyOnce("handed to an executor");
+    }
+
+    @Test
+    void aRequestThatAJoinedServiceRedirectsToAnUndeclaredHostIsReported() throws Exception {
+        HttpServer elsewhere = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        elsewhere.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        elsewhere.start();
+        Risks risks = orders.context().getBean(Nemcon.class).risks();
+        try {
+            order(() -> orders.call(billing, billing::book));
+            assertThat(risks.list()).extracting(Risk::kind).doesNotContain(RiskKind.UNCONFIRMED_CALL);
+            order(() -> orders.call(billing, () -> {
+                HttpServletResponse response =
+                        ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes()).getResponse();
+                response.setStatus(307);
+                response.setHeader(
+                        "Location", "http://localhost:" + elsewhere.getAddress().getPort());
+                return "";
+            }));
+            assertThat(risks.list()).extracting(Risk::kind).contains(RiskKind.UNCONFIRMED_CALL);
+        } finally {
+            elsewhere.stop(0);
+        }
     }
 
     @Test

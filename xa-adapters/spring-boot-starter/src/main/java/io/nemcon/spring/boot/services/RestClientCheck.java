@@ -58,7 +58,9 @@ final class RestClientCheck implements BeanPostProcessor {
 
     private void check(ClientHttpRequest request) {
         IndependentWork work = checks.inTransaction();
-        if (work != null && request.getHeaders().getFirst(TransactionContext.HEADER) == null && !mayPropagate(request)) {
+        if (work != null
+                && request.getHeaders().getFirst(TransactionContext.HEADER) == null
+                && !mayPropagate(request)) {
             work.ofThisThread().beforeRequest(request.getMethod().name(), request.getURI());
         }
     }

@@ -3,11 +3,20 @@ package io.nemcon.spring.boot.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.mockito.Mockito.mock;
 
 import com.sun.net.httpserver.HttpServer;
 import feign.Capability;
 import feign.Feign;
 import feign.RequestLine;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ForwardingClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
@@ -144,6 +153,25 @@ class IndependentWorkTest {
         }
     }
 
+    /** Records each call that is started as a request. */
+    private final class RecordingChannel extends Channel {
+        @Override
+        public String authority() {
+            return "stock-by-grpc";
+        }
+
+        @Override
+        public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+            return new ForwardingClientCall<>() {
+                @Override
+                protected ClientCall<Q, A> delegate() {
+                    requests.add(method.getFullMethodName());
+                    throw new IllegalStateException("there is no server");
+                }
+            };
+        }
+    }
+
     private interface Steps {
         void run() throws Exception;
     }
@@ -181,6 +209,7 @@ class IndependentWorkTest {
                         "nemcon.in-memory=true",
                         "nemcon.accepted-risks=in-memory-ledger",
                         "spring.task.execution.mode=force",
+                        "nemcon.datasource.shop.mode=two-phase",
                         "nemcon.datasource.shop.url=jdbc:h2:mem:" + UUID.randomUUID())
                 .withPropertyValues(properties.toArray(String[]::new))
                 .run(context -> {
@@ -194,7 +223,8 @@ class IndependentWorkTest {
     }
 
     private void inTransaction(Steps steps) {
-        transactions.executeWithoutResult(status -> assertThat(catchThrowable(steps::run)).isNull());
+        transactions.executeWithoutResult(
+                status -> assertThat(catchThrowable(steps::run)).isNull());
     }
 
     private int book() {
@@ -238,7 +268,8 @@ class IndependentWorkTest {
     private void assertRefusedAndRolledBack(RiskKind kind, Steps work) {
         assertThatThrownBy(() -> inTransaction(() -> {
                     book();
-                    assertThat(RiskRegistry.refusalIn(catchThrowable(work::run))).isNotNull();
+                    assertThat(RiskRegistry.refusalIn(catchThrowable(work::run)))
+                            .isNotNull();
                 }))
                 .isInstanceOf(UnexpectedRollbackException.class)
                 .hasStackTraceContaining(kind.id());
@@ -252,6 +283,23 @@ class IndependentWorkTest {
             run(List.of(REFUSE, "nemcon.services.called=" + called), () -> {
                 modifyingCalls().forEach(call -> assertRefusedAndRolledBack(RiskKind.UNDECLARED_SERVICE, call));
                 assertThat(risks()).containsExactly(RiskKind.UNDECLARED_SERVICE.id() + ":" + service);
+            });
+        }
+    }
+
+    @Test
+    void aRefusedGrpcCallIsNotStarted() {
+        for (String called : List.of("", "stock")) {
+            run(List.of(REFUSE, "nemcon.services.called=" + called), () -> {
+                MethodDescriptor<Object, Object> take = MethodDescriptor.<Object, Object>newBuilder(mock(), mock())
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName("shop.Stock/Take")
+                        .build();
+                Channel channel =
+                        ClientInterceptors.intercept(new RecordingChannel(), beans.getBean(ClientInterceptor.class));
+                assertRefusedAndRolledBack(RiskKind.UNDECLARED_SERVICE, () -> channel.newCall(take, CallOptions.DEFAULT)
+                        .start(new ClientCall.Listener<>() {}, new Metadata()));
+                assertThat(risks()).containsExactly("undeclared-service:shop.Stock");
             });
         }
     }
