@@ -2,6 +2,8 @@ package io.nemcon.agent;
 
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.client.AgentPort;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.LedgerVersions;
 import java.sql.SQLException;
@@ -30,7 +32,15 @@ final class CommitCounter {
     /** Shorter failures are those of a restart or an election, which others report. */
     private static final int FAILED_ROUNDS_BEFORE_WARNING = 60;
 
+    private static final RiskKind RISK = RiskKind.UNNOTICED_RESTORE;
+
+    private static final String NO_COUNTERS =
+            "a restore or a failover that loses commits may go unnoticed, because the group keeps no"
+                    + " commit counters for it. They need ledger version " + LedgerVersions.WITH_COUNTERS
+                    + " on all nodes, and are off after 'nemcon resource bind --any-server'";
+
     private final AgentPort port;
+    private final RiskRegistry risks;
     private final CounterRow row;
     private final ResourceName resource;
     private final CountedDatabase database;
@@ -45,11 +55,14 @@ final class CommitCounter {
 
     private boolean hasRun;
     private int failedRounds;
-    private boolean warned;
+
+    /** Whether the group kept no counters for this resource when it was last asked. */
+    private boolean unsupported;
 
     CommitCounter(
             AgentPort port, ResourceName resource, CounterRow row, CountedDatabase database, AgentThreads threads) {
         this.port = port;
+        this.risks = RiskRegistry.of(port.risks());
         this.resource = resource;
         this.row = row;
         this.database = database;
@@ -78,9 +91,11 @@ final class CommitCounter {
             return TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1;
         }
         try {
-            CounterRow.Progress progress = row.stepAndReport(database, database.hasUncountedCommits(), last);
+            CounterRow.Progress progress = row.stepAndReport(database, needsStep(), last);
             if (progress == CounterRow.Progress.UNSUPPORTED && !atOnce) { // A new group may be raising its version.
                 giveUp();
+            } else if (progress == CounterRow.Progress.COUNTED && unsupported) {
+                withdrawRisk();
             }
             failedRounds = 0;
         } catch (SQLException | GroupUnreachableException | RuntimeException failed) {
@@ -96,7 +111,7 @@ final class CommitCounter {
         if (last) {
             lastRound.complete(null);
         }
-        boolean more = !last && (row.hasUnreportedStep() || database.hasUncountedCommits());
+        boolean more = !last && (row.hasUnreportedStep() || needsStep());
         dueNanos = more ? nowNanos + intervalNanos : null;
         return more
                 ? Math.max(
@@ -112,14 +127,22 @@ final class CommitCounter {
             return;
         }
         database.forgetCommits();
-        if (!warned) {
-            warned = true;
-            LOG.warn(
-                    "resource {}: a restore or a failover that loses commits may go unnoticed, because the group keeps no"
-                            + " commit counters for it. They need ledger version {} on all nodes, and are off after"
-                            + " 'nemcon resource bind --any-server'",
-                    resource,
-                    LedgerVersions.WITH_COUNTERS);
+        unsupported = true;
+        risks.reportResource(RISK, resource.value(), NO_COUNTERS);
+    }
+
+    /** While the risk stops all branches, steps are tried without commits, because only a step can end it. */
+    private boolean needsStep() {
+        return database.hasUncountedCommits() || (unsupported && risks.refuses(RISK, resource.value()));
+    }
+
+    /** Leaves the risk alone if it is listed for another cause. */
+    private void withdrawRisk() {
+        unsupported = false;
+        if (risks.list().stream()
+                .anyMatch(risk ->
+                        risk.subject().equals(resource.value()) && risk.detail().equals(NO_COUNTERS))) {
+            risks.withdraw(RISK, resource.value());
         }
     }
 

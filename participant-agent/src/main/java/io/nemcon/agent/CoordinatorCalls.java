@@ -1,6 +1,7 @@
 package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
@@ -167,5 +168,12 @@ final class CoordinatorCalls {
             throw new GroupUnreachableException(
                     "the group did not answer within " + Durations.exact(timeoutMs), timeout);
         }
+    }
+
+    GroupId queryGroupId() throws GroupUnreachableException, InterruptedException {
+        Answer.Group response = queryIfKnown(new Query.Group(), Answer.Group.class);
+        return response != null
+                ? response.group()
+                : query(new Query.Status(), Answer.Status.class).group();
     }
 }

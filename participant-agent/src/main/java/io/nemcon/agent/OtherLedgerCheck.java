@@ -1,13 +1,15 @@
 package io.nemcon.agent;
 
 import io.nemcon.client.AgentPort;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.GroupId;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns an application with an embedded ledger, once, if another ledger uses or has used one of its databases. Agent
+ * Reports a risk to an application with an embedded ledger if another ledger uses or has used one of its databases. Agent
  * thread only, except for {@link #warning}.
  */
 final class OtherLedgerCheck {
@@ -16,14 +18,19 @@ final class OtherLedgerCheck {
 
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final RiskKind RISK = RiskKind.SHARED_EMBEDDED_LEDGER;
+
     private final AgentPort port;
+    private final RiskRegistry risks;
     private final RecoverableResource resource;
 
     private long nextCheckNanos;
+    private boolean hasRun;
     private volatile String warning = "";
 
     OtherLedgerCheck(AgentPort port, RecoverableResource resource) {
         this.port = port;
+        this.risks = RiskRegistry.of(port.risks());
         this.resource = resource;
         this.nextCheckNanos = port.host().nanoTime();
     }
@@ -36,10 +43,7 @@ final class OtherLedgerCheck {
     /** @param hasForeignBranch whether the scan has found another ledger's branch of this resource */
     void runIfDue(GroupId ownGroup, boolean hasForeignBranch) {
         long nowNanos = port.host().nanoTime();
-        if (port.ledgerFolder().isEmpty()
-                || port.isStandalone()
-                || !warning.isEmpty()
-                || nowNanos - nextCheckNanos < 0) {
+        if (!applies() || !warning.isEmpty() || nowNanos - nextCheckNanos < 0) {
             return;
         }
         nextCheckNanos = nowNanos + INTERVAL_NANOS;
@@ -53,16 +57,63 @@ final class OtherLedgerCheck {
                     + " can stay half committed, with its rows locked, until an operator finishes it. Locks do not"
                     + " exclude other instances either. Give all instances one group (nemcon.group, or"
                     + " NemconConfig.group), or keep each ledger's folder on a disk that outlives its instance";
-            LOG.warn("resource {}: {}. This ledger is in {}", resource.name(), warning, port.ledgerFolder());
+            risks.report(RISK, resource.name().value(), detailOf(sign));
         }
     }
 
     private String findSignOfOtherLedger(GroupId ownGroup) {
         try {
-            return resource.signOfOtherLedger(ownGroup);
+            String sign = resource.signOfOtherLedger(ownGroup);
+            if (sign.isEmpty()) {
+                risks.withdraw(RISK, resource.name().value());
+            }
+            hasRun = true;
+            return sign;
         } catch (ResourceUnreachableException failed) {
-            LOG.debug("resource {} could not be checked for other ledgers", resource.name(), failed);
+            onFailure(failed);
             return "";
+        }
+    }
+
+    /**
+     * Throws if there is another ledger and that is refused. Otherwise it leaves this ledger's signs, so that an
+     * instance which starts at the next moment finds them.
+     */
+    void runBeforeRegistration() {
+        if (!applies() || !risks.refuses(RISK, resource.name().value())) {
+            return;
+        }
+        String sign = "";
+        try {
+            GroupId ownGroup = new CoordinatorCalls(port).queryGroupId();
+            sign = resource.findOtherLedger(ownGroup);
+            sign = sign.isEmpty() ? resource.signOfOtherLedger(ownGroup) : sign;
+        } catch (ResourceUnreachableException | GroupUnreachableException failed) {
+            onFailure(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            onFailure(interrupted);
+        }
+        if (!sign.isEmpty()) {
+            resource.close();
+            risks.check(RISK, resource.name().value(), detailOf(sign));
+        }
+    }
+
+    private boolean applies() {
+        return !port.ledgerFolder().isEmpty() && !port.isStandalone();
+    }
+
+    private String detailOf(String sign) {
+        return "another ledger uses or has used this database (" + sign + "). This ledger is in " + port.ledgerFolder()
+                + ". If there is only one instance, keep that folder on a disk that outlives it, and accept the risk"
+                + " after you have given up a ledger on purpose";
+    }
+
+    private void onFailure(Exception failed) {
+        LOG.debug("resource {} could not be checked for other ledgers", resource.name(), failed);
+        if (!hasRun) {
+            risks.notChecked(RISK, resource.name().value(), JdbcPasswords.masked(String.valueOf(failed.getMessage())));
         }
     }
 }

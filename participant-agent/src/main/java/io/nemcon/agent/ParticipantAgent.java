@@ -118,6 +118,19 @@ public final class ParticipantAgent implements AutoCloseable {
         agent.start();
     }
 
+    /**
+     * Looks for another ledger in a resource that is about to be registered, if the client refuses the risk
+     * {@code shared-embedded-ledger}. Otherwise the resource's agent does that later. A refused resource is closed, and
+     * the other ledger does not notice it.
+     *
+     * @throws io.nemcon.client.risk.RiskRefusedException if another ledger uses or has used it
+     */
+    public void requireOnlyLedger(RecoverableResource resource) {
+        if (!agents.containsKey(resource.name())) {
+            new OtherLedgerCheck(port, resource).runBeforeRegistration();
+        }
+    }
+
     /** Sets what {@link #retire} runs for a registered resource. It has to close the resource's data source. */
     public void onRetire(ResourceName resource, Runnable closeAction) {
         closeActions.put(resource, closeAction);

@@ -294,6 +294,11 @@ public interface RecoverableResource extends AutoCloseable {
         return null;
     }
 
+    /** Like {@link #signOfOtherLedger}, but leaves no sign of this ledger, and need not look at rows. */
+    default String findOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
+        return "";
+    }
+
     /**
      * Describes a sign that another ledger uses or has used this database; empty if there is none. Only the agents of
      * embedded ledgers call it, every few seconds, and the call may leave such a sign of this ledger.

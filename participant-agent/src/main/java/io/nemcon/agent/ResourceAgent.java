@@ -8,7 +8,6 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
-import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.recovery.RecoveryProtocol;
@@ -557,7 +556,7 @@ final class ResourceAgent implements AutoCloseable {
         if (current != null && groupIdSessionGeneration == generation) {
             return current;
         }
-        GroupId id = queryGroupId();
+        GroupId id = coordinator.queryGroupId();
         groupIdSessionGeneration = generation;
         if (current == null || !id.equals(groupId)) {
             groupId = id;
@@ -674,13 +673,6 @@ final class ResourceAgent implements AutoCloseable {
                 health.recordRole(false);
             }
         }
-    }
-
-    private GroupId queryGroupId() throws GroupUnreachableException, InterruptedException {
-        Answer.Group response = coordinator.queryIfKnown(new Query.Group(), Answer.Group.class);
-        return response != null
-                ? response.group()
-                : coordinator.query(new Query.Status(), Answer.Status.class).group();
     }
 
     /**

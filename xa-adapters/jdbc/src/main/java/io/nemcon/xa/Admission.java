@@ -2,6 +2,7 @@ package io.nemcon.xa;
 
 import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.ServerState;
@@ -12,6 +13,7 @@ import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.FailoverMonitor;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.ConnectionMap;
+import io.nemcon.xa.internal.RiskCause;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -41,6 +43,9 @@ final class Admission {
             "A copy of this database on another server is not refused, because the"
                     + " server does not tell this user when it was started.";
 
+    private static final String SEVERAL_PRIMARIES =
+            "Commits are not counted on a server that is one of several primaries. ";
+
     /** How long a refusal is remembered, so that retries do not ask the group each time. */
     private static final long REFUSED_FOR_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -52,6 +57,7 @@ final class Admission {
     private final @Nullable FailoverMonitor monitor;
 
     private final CommitWatch commits;
+    private final RiskCause unnoticedRestore;
 
     /** Whether the database ends with its process, so that there is nothing to restore. */
     private final boolean inMemory;
@@ -85,7 +91,7 @@ final class Admission {
     private volatile @Nullable Refused refused;
 
     private Admission(
-            ResourceName name,
+            AdapterSettings settings,
             AdaptedDatabase database,
             RecoveryRegistrar registrar,
             @Nullable FailoverMonitor monitor,
@@ -93,7 +99,8 @@ final class Admission {
             boolean inMemory) {
         this.commits = commits;
         this.inMemory = inMemory;
-        this.name = name;
+        this.name = settings.name();
+        this.unnoticedRestore = new RiskCause(settings, RiskKind.UNNOTICED_RESTORE);
         this.database = database;
         this.registrar = registrar;
         this.monitor = monitor;
@@ -115,7 +122,7 @@ final class Admission {
         }
         boolean inMemory =
                 IN_MEMORY.matcher(String.valueOf(pooled.getMetaData().getURL())).matches();
-        return new Admission(settings.name(), database, registrar, monitor, commits, inMemory);
+        return new Admission(settings, database, registrar, monitor, commits, inMemory);
     }
 
     /** Returns what would not be noticed on this server, as a sentence; empty if nothing is known. */
@@ -129,6 +136,7 @@ final class Admission {
 
     /** Has the commit of this branch remembered, so that a server which lacks it is not admitted. */
     void observe(WorkBranch branch, BranchId id, Connection pooled) throws SQLException {
+        unnoticedRestore.repeat();
         if (branch instanceof TwoPhaseBranch observed) {
             observed.onCommit(inMemory ? null : commits.listenerFor(id));
             if (monitor != null && monitor.awaitsPromotion(pooled)) {
@@ -218,6 +226,11 @@ final class Admission {
         }
         CommitWatch.Check check = commits.newCheck(own, pooled);
         limits = limitsOf(check, pooled);
+        if (limits.isEmpty() || isReplica(pooled)) {
+            unnoticedRestore.withdraw();
+        } else {
+            unnoticedRestore.report(check.mayLag() ? SEVERAL_PRIMARIES + limits : limits);
+        }
         String why = registrar.refusal(name, check, () -> PrimaryServer.of(pooled));
         if (!why.isEmpty()) {
             refused = new Refused(incarnation, why, System.nanoTime() + REFUSED_FOR_NANOS);
@@ -233,6 +246,15 @@ final class Admission {
         return check.isAnonymous() && !registrar.hasEmbeddedLedger() && PrimaryServer.isSupported(pooled)
                 ? COPY_NOT_NOTICED
                 : "";
+    }
+
+    /** A replica commits nothing that it could lose. */
+    private static boolean isReplica(Connection pooled) throws SQLException {
+        boolean readOnly = DatabaseResourceAdapter.isReadOnlyServer(pooled);
+        if (!pooled.getAutoCommit()) {
+            pooled.rollback();
+        }
+        return readOnly;
     }
 
     private static SQLException refusal(String why) {

@@ -1,9 +1,10 @@
 package io.nemcon.xa;
 
-import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.text.Durations;
 import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.pool.ApplicationPool;
@@ -93,7 +94,10 @@ final class DatabaseAccess implements AutoCloseable {
                             + missing.getMessage() + "); use a current version of the driver",
                     missing);
         } catch (SQLException e) {
-            if (source != null || wrapper != null || RiskRegistry.refusalIn(e) != null || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
+            if (source != null
+                    || wrapper != null
+                    || RiskRegistry.refusalIn(e) != null
+                    || !wakesUp(declared, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))) {
                 throw e;
             }
             settings = declared;
@@ -279,10 +283,11 @@ final class DatabaseAccess implements AutoCloseable {
         return choseTwoPhase;
     }
 
-    /** Opens the database for the agent of another ledger, which has to know it under its name. */
+    /** Opens the database for the agent of another ledger, which has to know it under its name. What that agent finds stops no branch of this one. */
     RecoverableResource recoverableForOtherLedger() throws SQLException {
-        return Databases.recoverable(
-                Databases.open(adapter, settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "false")));
+        return Databases.recoverable(Databases.open(
+                adapter,
+                settings.withProperty(AdapterSettings.MAY_BE_UNKNOWN, "false").withRisks(Risks.NONE)));
     }
 
     String reasonForLocalMode() {

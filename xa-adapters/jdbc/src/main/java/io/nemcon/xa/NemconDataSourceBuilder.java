@@ -1,8 +1,5 @@
 package io.nemcon.xa;
 
-import java.sql.DatabaseMetaData;
-import io.nemcon.client.risk.RiskRefusedException;
-import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
@@ -10,12 +7,17 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.failover.AgentsCounters;
 import io.nemcon.xa.failover.CounterSteps;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.pool.ApplicationSource;
 import io.nemcon.xa.redo.RedoSettings;
 import io.nemcon.xa.redo.RedoShipping;
@@ -29,7 +31,9 @@ import io.nemcon.xa.timeouts.ServerTimeouts;
 import io.nemcon.xa.timeouts.TimeoutPolicy;
 import io.nemcon.xa.vendor.VendorAdapter;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,6 +57,8 @@ public final class NemconDataSourceBuilder {
 
     private static final Logger LOG = LoggerFactory.getLogger(NemconDataSource.class);
 
+    private static final String NOT_STARTED = "its data source could not be started";
+
     private final Enlister enlister;
     private final RecoveryRegistrar registrar;
     private final ResourceName name;
@@ -73,6 +79,10 @@ public final class NemconDataSourceBuilder {
     private boolean transactionRequired;
     private boolean prefersTwoPhase;
     private boolean onlyResource;
+
+    /** Why two-phase mode has failed, once {@link #build} has gone on in local mode; empty before. */
+    private String fallbackReason = "";
+
     private Consumer<String> localModeListener = reason -> {};
 
     NemconDataSourceBuilder(Enlister enlister, RecoveryRegistrar registrar, ResourceName name) {
@@ -319,10 +329,13 @@ public final class NemconDataSourceBuilder {
     public NemconDataSource build() throws SQLException {
         boolean loginKnown = applicationPool == null ? source == null : url != null;
         DatabaseAccess access = access(loginKnown);
+        DatabaseRisks found = new DatabaseRisks(access.settings());
+        found.forgetFailedStart();
         AdaptedDatabase database = null;
         ConnectionPool pool = null;
         try {
             database = access.open(loginKnown, prefersTwoPhase, registrar.hasEmbeddedLedger());
+            found.requireUsable();
             pool = access.openPool(database);
             return start(access, database, pool);
         } catch (RuntimeException | SQLException e) {
@@ -338,8 +351,10 @@ public final class NemconDataSourceBuilder {
                 throw refused;
             }
             if (!(e instanceof SQLException && access.choseTwoPhase())) {
+                found.notChecked(RiskKind.UNFORCED_COMMITS, NOT_STARTED);
                 throw e;
             }
+            fallbackReason = JdbcPasswords.masked(String.valueOf(e.getMessage()));
             NemconDataSource local = mode(Mode.LOCAL).build();
             localModeListener.accept(String.valueOf(e.getMessage()));
             return local;
@@ -364,13 +379,14 @@ public final class NemconDataSourceBuilder {
             }
         }
         AdapterSettings declared = pool.adapterSettings(
-                adapter == null || adapter.takesPoolProperties(),
-                user,
-                password,
-                properties,
-                verifyTimeout,
-                answerTimeout,
-                onePhaseWitness).withRisks(risks);
+                        adapter == null || adapter.takesPoolProperties(),
+                        user,
+                        password,
+                        properties,
+                        verifyTimeout,
+                        answerTimeout,
+                        onePhaseWitness)
+                .withRisks(registrar.isRegistered(name) ? Risks.NONE : risks); // A second one of this name will fail.
         return new DatabaseAccess(adapter, declared, pool, given, applicationPool != null);
     }
 
@@ -396,6 +412,11 @@ public final class NemconDataSourceBuilder {
             throws SQLException {
         AdapterSettings settings = access.settings();
         DatabaseAdapter adapter = access.adapter();
+        DatabaseRisks found = new DatabaseRisks(settings);
+        String reasonForLocalMode = fallbackReason.isEmpty() ? access.reasonForLocalMode() : fallbackReason;
+        if (!reasonForLocalMode.isEmpty()) {
+            found.report(RiskKind.LOCAL_MODE_FALLBACK, "it takes part in local mode: " + reasonForLocalMode);
+        }
         Admission admission = admit(pool, settings, database);
         Intactness intactness = new Intactness(name, settings.url(), database);
         seeWhetherIntact(pool, intactness);
@@ -410,11 +431,18 @@ public final class NemconDataSourceBuilder {
                 enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
         RecoverableResource recoverable = Databases.recoverable(database);
         if (recoverable instanceof AgentsCounters.Owner owner) {
-            owner.counters().count(new CounterSteps(settings, admission.commits(), built.poolOfCounter()));
+            CounterSteps steps = new CounterSteps(settings, admission.commits(), built.poolOfCounter());
+            try (Connection connection = pool.borrow()) {
+                steps.probeIfRefused(connection);
+            }
+            owner.counters().count(steps);
         }
+        found.requireUsable();
+        registrar.requireOnlyLedger(recoverable);
         registrar.register(recoverable);
         registrar.onRetire(name, built::close);
         access.started();
+        found.withdraw(RiskKind.UNFORCED_COMMITS, NOT_STARTED);
         risks.log().resourceOpened(name.toString(), description);
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());
@@ -424,10 +452,12 @@ public final class NemconDataSourceBuilder {
 
     /** Returns the product and the mode, for the summary at start-up. */
     private static String describe(ConnectionPool pool, AdapterSettings settings) throws SQLException {
+        String mode = "mode " + settings.mode().label();
         try (Connection connection = pool.borrow()) {
             DatabaseMetaData server = connection.getMetaData();
-            return server.getDatabaseProductName() + " " + server.getDatabaseMajorVersion() + ", mode "
-                    + settings.mode().label();
+            return server.getDatabaseProductName() + " " + server.getDatabaseMajorVersion() + ", " + mode;
+        } catch (SQLFeatureNotSupportedException | UnsupportedOperationException doesNotTell) {
+            return mode;
         }
     }
 
@@ -446,7 +476,7 @@ public final class NemconDataSourceBuilder {
         }
     }
 
-    /** Logs the database's only line of a normal start. It is a warning if a guarantee is weaker than usual. */
+    /** Logs the database's only line of a normal start. It is a warning if the database can be in no transaction with others. */
     private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, String limits) throws SQLException {
         Finding decidedBy = enlister.databasesDecide()
                 ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
@@ -462,7 +492,7 @@ public final class NemconDataSourceBuilder {
         if (!limits.isEmpty()) {
             line += (line.endsWith(".") ? " " : ". ") + limits;
         }
-        if (decidedBy.verdict() == Finding.Verdict.OK && limits.equals(database.harmlessLimits())) {
+        if (!decidedBy.words().startsWith(DecisionCheck.NO_DATABASE)) {
             LOG.info(line);
         } else {
             LOG.warn(line);

@@ -17,6 +17,14 @@ public interface RecoveryRegistrar {
      */
     void register(RecoverableResource resource);
 
+    /** Whether a resource of this name is registered. */
+    default boolean isRegistered(ResourceName name) {
+        return false;
+    }
+
+    /** See {@link ParticipantAgent#requireOnlyLedger}. */
+    default void requireOnlyLedger(RecoverableResource resource) {}
+
     /** See {@link ParticipantAgent#onRetire}. */
     default void onRetire(ResourceName name, Runnable closeAction) {}
 
@@ -70,6 +78,16 @@ public interface RecoveryRegistrar {
             @Override
             public void register(RecoverableResource resource) {
                 agent.register(resource);
+            }
+
+            @Override
+            public boolean isRegistered(ResourceName name) {
+                return agent.vitals().stream().anyMatch(one -> one.resource().equals(name));
+            }
+
+            @Override
+            public void requireOnlyLedger(RecoverableResource resource) {
+                agent.requireOnlyLedger(resource);
             }
 
             @Override

@@ -2,13 +2,16 @@ package io.nemcon.cli.doctor;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.text.Durations;
+import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Locale;
 
 /** Formats a diagnosis, as a table for people or as JSON for programs. */
@@ -24,6 +27,10 @@ final class DiagnosisReport {
             out.printf("%-8s %-30s %s%n", mark(one.verdict()), one.check(), wrapped(one.words()));
             if (!one.mend().isEmpty()) {
                 out.printf("%-8s %-30s %s%n", "", "", wrapped("fix: " + one.mend()));
+            }
+            RiskKind risk = one.risk();
+            if (risk != null) {
+                out.printf("%-8s %-30s %s%n", "", "", "risk: " + risk.id());
             }
         }
         out.println();
@@ -43,11 +50,19 @@ final class DiagnosisReport {
             return "no connection to the database; expected commit mode";
         }
         if (diagnosis.fit()) {
-            return "ready to take part in transactions; commit mode";
+            List<String> skipped = skippedChecks(diagnosis);
+            return skipped.isEmpty()
+                    ? "ready to take part in transactions; commit mode"
+                    : "no problem found, but " + Plurals.count(skipped.size(), "check was", "checks were")
+                            + " skipped (" + String.join(", ", skipped) + "); commit mode";
         }
         return diagnosis.findings().stream().anyMatch(Finding::unableToPrepare)
                 ? "not ready: fix the problems above; commit mode that works without the fixes"
                 : "not ready: fix the problems above; commit mode after the fixes";
+    }
+
+    private static List<String> skippedChecks(Diagnosis diagnosis) {
+        return diagnosis.with(Verdict.SKIPPED).stream().map(Finding::check).toList();
     }
 
     private static String mark(Verdict verdict) {
@@ -81,6 +96,7 @@ final class DiagnosisReport {
             json.writeStringField("driver", diagnosis.facts().driver());
             json.writeBooleanField("answered", diagnosis.facts().answered());
             json.writeBooleanField("fit", diagnosis.fit());
+            json.writeNumberField("skipped", skippedChecks(diagnosis).size());
             json.writeStringField("mode", diagnosis.mode().label());
             json.writeNumberField("tookMs", diagnosis.took().toMillis());
             json.writeArrayFieldStart("findings");
@@ -90,6 +106,10 @@ final class DiagnosisReport {
                 json.writeStringField("verdict", one.verdict().toString().toLowerCase(Locale.ROOT));
                 json.writeStringField("words", one.words());
                 json.writeStringField("mend", one.mend());
+                RiskKind risk = one.risk();
+                if (risk != null) {
+                    json.writeStringField("risk", risk.id());
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();

@@ -19,6 +19,9 @@ public final class DecisionCheck {
     /** The finding for a kind of database that does not qualify as a last resource in any configuration. */
     public static final Finding NEVER_LAST_RESOURCE = notLastResourceFinding(ServerState.REASON_NOT_POSTGRESQL);
 
+    /** How that finding begins for a database that can neither prepare nor decide. */
+    public static final String NO_DATABASE = "no database";
+
     private DecisionCheck() {}
 
     /**
@@ -62,7 +65,7 @@ public final class DecisionCheck {
             return mustBeLastResource
                     ? Finding.note(
                             DECIDED_BY_CHECK_NAME,
-                            "no database, so this one must be the only resource in its transactions: it can't"
+                            NO_DATABASE + ", so this one must be the only resource in its transactions: it can't"
                                     + " prepare, and it can't be the last resource because this user can't write "
                                     + table.name(),
                             "")
@@ -74,12 +77,13 @@ public final class DecisionCheck {
     static Finding checkLastResourceUse(ServerState state, boolean mustBeLastResource) {
         if (mustBeLastResource) {
             return Finding.note(
-                    DECIDED_BY_CHECK_NAME,
-                    ("this database (last resource commit), because it can't prepare. That is weaker than a decision by"
-                                    + " the group: while it is unreachable, transactions in doubt keep their locks in"
-                                    + " the other databases. " + state.riskDescription())
-                            .strip(),
-                    "");
+                            DECIDED_BY_CHECK_NAME,
+                            ("this database (last resource commit), because it can't prepare. That is weaker than a decision by"
+                                            + " the group: while it is unreachable, transactions in doubt keep their locks in"
+                                            + " the other databases. " + state.riskDescription())
+                                    .strip(),
+                            "")
+                    .withRisk(state.risk());
         }
         return state.unsuitableReason().isEmpty()
                 ? Finding.ok(

@@ -1,11 +1,14 @@
 package io.nemcon.xa.decision;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.decision.DecisionRows.Row;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.engine.SessionRecord;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -103,6 +106,7 @@ public final class Decisions implements AutoCloseable {
 
     private final ResourceName resource;
     private final DecisionTable table;
+    private final DatabaseRisks risks;
     private final String user;
     private final boolean mustBeLastResource;
     private final Duration timeout;
@@ -133,6 +137,11 @@ public final class Decisions implements AutoCloseable {
     /** The last logged message about whether this database is used as the last resource. */
     private volatile String lastLoggedMessage = "";
 
+    /** The kind of risk that the server's state had at the last check, with the detail that was reported. */
+    private record ReportedRisk(RiskKind kind, String detail) {}
+
+    private volatile @Nullable ReportedRisk reportedRisk;
+
     /** The earliest time for the next attempt to add the details column. Guarded by {@link #checkLock}. */
     private long nextUpgradeAttemptNanos = System.nanoTime();
 
@@ -152,6 +161,7 @@ public final class Decisions implements AutoCloseable {
             boolean mustBeLastResource,
             Duration pause) {
         this.resource = settings.name();
+        this.risks = new DatabaseRisks(settings);
         this.table = table;
         this.user = settings.userInWords();
         this.mustBeLastResource = mustBeLastResource;
@@ -187,10 +197,34 @@ public final class Decisions implements AutoCloseable {
         }
     }
 
-    /** Records that the caller logs this finding, so that this class logs only a later change. */
+    /** Reports the risk of this finding, and records that the caller logs it, so that this class logs only a later change. */
     public Finding markAsLogged(Finding decidedBy) {
         lastLoggedMessage = decidedBy.words();
+        RiskKind kind = decidedBy.risk();
+        if (kind != null) {
+            reportedRisk = new ReportedRisk(kind, detailOf(decidedBy));
+            risks.report(kind, detailOf(decidedBy));
+        }
         return decidedBy;
+    }
+
+    private static String detailOf(Finding decidedBy) {
+        return "transactions are decided by " + decidedBy.words();
+    }
+
+    /** Reports or withdraws the risk of a server that has to decide, and returns it if it is refused. */
+    private Optional<Risk> refusalOfRisk(ServerState state) {
+        RiskKind kind = state.risk();
+        ReportedRisk known = reportedRisk;
+        if (known != null && known.kind() != kind) {
+            risks.withdraw(known.kind(), known.detail());
+            known = null;
+        }
+        if (known == null && kind != null) {
+            known = new ReportedRisk(kind, detailOf(DecisionCheck.checkLastResourceUse(state, true)));
+        }
+        reportedRisk = known;
+        return known == null ? Optional.empty() : risks.refusalOf(known.kind(), known.detail());
     }
 
     /** Logs whether the database is used as the last resource and why, unless that repeats the previous message. */
@@ -199,11 +233,7 @@ public final class Decisions implements AutoCloseable {
             return;
         }
         lastLoggedMessage = decidedBy.words();
-        if (decidedBy.verdict() == Finding.Verdict.OK) {
-            LOG.info("resource {}: transactions are decided by {}", resource, decidedBy.words());
-        } else {
-            LOG.warn("resource {}: transactions are decided by {}", resource, decidedBy.words());
-        }
+        LOG.info("resource {}: transactions are decided by {}", resource, decidedBy.words());
     }
 
     /**
@@ -353,6 +383,10 @@ public final class Decisions implements AutoCloseable {
         if (!mustBeLastResource && unsuitable.isPresent()) {
             return refuseUnsuitableServer(unsuitable.get());
         }
+        Optional<Risk> refused = mustBeLastResource ? refusalOfRisk(state) : Optional.empty();
+        if (refused.isPresent()) {
+            return refuseRisk(refused.get());
+        }
         if (table.createIfMissing(open)) {
             LOG.info("resource {}: created table {} for last resource commit", resource, table.name());
             state = table.queryServerState(open);
@@ -361,6 +395,10 @@ public final class Decisions implements AutoCloseable {
         if (!mustBeLastResource && !rows.hasDetailsColumn()) {
             return refuseUnsuitableServer(table.name() + " lacks a column; to add it, the table's owner has to run "
                     + table.addDetailsColumnSql());
+        }
+        refused = refusalOfOldTable(rows);
+        if (refused.isPresent()) {
+            return refuseRisk(refused.get());
         }
         Gtrid key = DecisionRows.keyInSameSession(gtrid, DecisionTable.SESSION_ROW_SEQUENCE);
         Row row = rows.find(key);
@@ -431,20 +469,34 @@ public final class Decisions implements AutoCloseable {
             LOG.info("resource {}: added a column to {}", resource, table.name());
         } catch (SQLException e) {
             if (!table.hasDetailsColumn(open)) {
-                LOG.warn(
-                        "resource {}: {} lacks the column that records the other branches of a transaction, so a"
-                                + " branch that is lost together with its application would go unnoticed. To add it,"
-                                + " the table's owner has to run: {} ({})",
+                LOG.info(
+                        "resource {}: could not add a column to {}: {}",
                         resource,
                         table.name(),
-                        table.addDetailsColumnSql(),
                         JdbcPasswords.masked(String.valueOf(e.getMessage())));
             }
         }
         return new DecisionRows(table, open);
     }
 
+    /** Reports or withdraws the risk of a table without the details column, and returns it if it is refused. */
+    private Optional<Risk> refusalOfOldTable(DecisionRows rows) {
+        String detail = table.name() + " lacks the column that records the other branches of a transaction, so a branch"
+                + " that is lost together with its application would go unnoticed. To add it, the table's owner has to run: "
+                + table.addDetailsColumnSql();
+        if (rows.hasDetailsColumn()) {
+            risks.withdraw(RiskKind.OUTDATED_TABLES, detail);
+            return Optional.empty();
+        }
+        return risks.refusalOf(RiskKind.OUTDATED_TABLES, detail);
+    }
+
     // ---- Refusing last resource commit
+
+    /** The transaction rolls back, and a later one checks whether the risk still exists. */
+    private Readiness refuseRisk(Risk risk) {
+        return cacheRefusal(risk.message(), RETRY_AFTER_FAILURE_NANOS, true);
+    }
 
     /**
      * Suspends last resource commit because privileges on the decision table are missing. If the database can prepare,

@@ -1,5 +1,8 @@
 package io.nemcon.xa.decision;
 
+import io.nemcon.client.risk.RiskKind;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The properties of a database server that matter for last resource commit. The ids are only compared for equality, and
  * are empty if the database does not provide them.
@@ -12,6 +15,7 @@ package io.nemcon.xa.decision;
  * @param unsuitableReason why last resource commit on this server is not known to be as safe as the coordinator's log;
  *     empty if it is safe
  * @param riskDescription says, in full sentences, what can go wrong if the database has to be the last resource anyway
+ * @param risk the kind of that risk; null unless it is known to exist
  */
 public record ServerState(
         String incarnation,
@@ -19,7 +23,19 @@ public record ServerState(
         boolean synchronousReplication,
         String decisionTableId,
         String unsuitableReason,
-        String riskDescription) {
+        String riskDescription,
+        @Nullable RiskKind risk) {
+
+    /** A state without a known risk. */
+    public ServerState(
+            String incarnation,
+            String timeline,
+            boolean synchronousReplication,
+            String decisionTableId,
+            String unsuitableReason,
+            String riskDescription) {
+        this(incarnation, timeline, synchronousReplication, decisionTableId, unsuitableReason, riskDescription, null);
+    }
 
     /** The risk of a database in which commits are not counted, because it has several primaries. */
     public static final String UNDETECTED_RESTORE_WARNING =
@@ -46,5 +62,11 @@ public record ServerState(
     /** Returns the state of a database for which only the server's incarnation is known. */
     public static ServerState ofIncarnation(String incarnation, String riskDescription) {
         return new ServerState(incarnation, "", false, "", REASON_NOT_POSTGRESQL, riskDescription);
+    }
+
+    /** Returns the state of a database that is known not to force its commits to disk. */
+    public static ServerState ofUnforcedCommits(String incarnation, String riskDescription) {
+        return new ServerState(
+                incarnation, "", false, "", REASON_NOT_POSTGRESQL, riskDescription, RiskKind.UNFORCED_COMMITS);
     }
 }

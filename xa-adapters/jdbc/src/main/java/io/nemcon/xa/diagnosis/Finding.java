@@ -1,6 +1,8 @@
 package io.nemcon.xa.diagnosis;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.client.risk.RiskKind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Result of one check. Immutable.
@@ -9,8 +11,20 @@ import io.nemcon.agent.JdbcPasswords;
  * @param words what was found, with the figures
  * @param fix the exact statement or setting that fixes it; empty if nothing has to be fixed
  * @param unableToPrepare whether a database that stays like this cannot take part by two phases at all
+ * @param risk what an application would report for it, or could not check; null if it corresponds to no risk
  */
-public record Finding(String check, Verdict verdict, String words, String mend, boolean unableToPrepare) {
+public record Finding(
+        String check,
+        Verdict verdict,
+        String words,
+        String mend,
+        boolean unableToPrepare,
+        @Nullable RiskKind risk) {
+
+    /** A finding that corresponds to no risk. */
+    public Finding(String check, Verdict verdict, String words, String mend, boolean unableToPrepare) {
+        this(check, verdict, words, mend, unableToPrepare, null);
+    }
 
     /** A finding that does not rule out two-phase commit. */
     public Finding(String check, Verdict verdict, String words, String mend) {
@@ -40,6 +54,11 @@ public record Finding(String check, Verdict verdict, String words, String mend, 
         return new Finding(check, Verdict.NOTE, message, fix);
     }
 
+    /** A note on something that an application reports as a risk. */
+    public static Finding risk(RiskKind kind, String check, String message, String fix) {
+        return note(check, message, fix).withRisk(kind);
+    }
+
     public static Finding problem(String check, String message, String fix) {
         return new Finding(check, Verdict.PROBLEM, message, fix);
     }
@@ -55,6 +74,16 @@ public record Finding(String check, Verdict verdict, String words, String mend, 
 
     /** The finding in one line, with what to do about it. */
     public String sentence() {
-        return check + ": " + words + (mend.isEmpty() ? "" : "; to fix it: " + mend);
+        return check + ": " + wordsAndFix();
+    }
+
+    /** Like {@link #sentence}, without the check's name. */
+    public String wordsAndFix() {
+        return words + (mend.isEmpty() ? "" : "; to fix it: " + mend);
+    }
+
+    /** A copy that corresponds to this risk, or to none. */
+    public Finding withRisk(@Nullable RiskKind kind) {
+        return new Finding(check, verdict, words, mend, unableToPrepare, kind);
     }
 }

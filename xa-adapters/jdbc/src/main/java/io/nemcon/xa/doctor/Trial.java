@@ -246,11 +246,10 @@ final class Trial {
     }
 
     private boolean resolveByOwner(WorkBranch branch) {
-        found.add(Finding.note(
+        found.add(Finding.skipped(
                 OWN_SESSION_KILLED,
                 "not tested: the check writes no rows, and this database discards a prepared branch without"
-                        + " writes when its session ends",
-                ""));
+                        + " writes when its session ends"));
         BranchEnd end = branch.commit();
         if (end.ended() == Ended.COMMITTED) {
             found.add(Finding.ok(COMMIT, "the prepared branch was committed on its own session"));
@@ -270,7 +269,7 @@ final class Trial {
                 requireRefusal(handle);
             }
             if (!branch.twoPhase()) {
-                found.add(Finding.skipped(FAILED_BRANCH, "not tested, because this database never prepares branches"));
+                found.add(Finding.ok(FAILED_BRANCH, "not needed, because this database never prepares branches"));
                 return;
             }
             PrepareAnswer answer = branch.prepare();

@@ -6,9 +6,11 @@ import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.internal.RiskCause;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,13 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A recovery agent's access to the commit counters of its database, over the agent's own connection. Not thread-safe. */
 public final class AgentsCounters implements CounterReader<ResourceUnreachableException>, CounterWriter {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AgentsCounters.class);
 
     /** Implemented by the recovery of a database. */
     public interface Owner extends CounterReader.Owner<ResourceUnreachableException> {
@@ -32,15 +30,17 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
 
     private final AdapterSettings settings;
     private final AgentsDecisions.Runner runner;
+    private final RiskCause unreadable;
+    private final RiskCause unwritable;
     private @Nullable CounterTable table;
     private @Nullable CountedDatabase counted;
-    private boolean warned;
     private boolean writable = true;
-    private boolean warnedOfWrites;
 
     public AgentsCounters(AdapterSettings settings, AgentsDecisions.Runner runner) {
         this.settings = settings;
         this.runner = runner;
+        this.unreadable = new RiskCause(settings, RiskKind.UNNOTICED_RESTORE);
+        this.unwritable = new RiskCause(settings, RiskKind.UNNOTICED_RESTORE);
     }
 
     /** Has the agent count the commits of this data source. Called before the resource is registered. */
@@ -71,14 +71,11 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
             return null;
         }
         CounterRows rows = counters.read(connection, PrimaryServer.of(connection), null);
-        if (rows == null && !warned) {
-            warned = true;
-            LOG.warn(
-                    "resource {}: its agent does not notice lost commits, because it may not read their counters. An"
-                            + " administrator has to run GRANT SELECT ON {} TO {}",
-                    settings.name(),
-                    counters.name(),
-                    settings.userInWords());
+        if (rows != null) {
+            unreadable.withdraw();
+        } else if (counted == null) { // A data source reports what its user lacks when it has commits to count.
+            unreadable.report("its agent does not notice lost commits, because it may not read their counters. An"
+                    + " administrator has to run GRANT SELECT ON " + counters.name() + " TO " + settings.userInWords());
         }
         return rows;
     }
@@ -113,26 +110,27 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
             return null;
         }
         try {
-            return counters.step(connection, PrimaryServer.of(connection), wanted, first, guard::test);
+            Step step = counters.step(connection, PrimaryServer.of(connection), wanted, first, guard::test);
+            if (step != null) {
+                unwritable.withdraw();
+            }
+            return step;
         } catch (SQLException e) {
             if (CounterTable.isNoAnswer(connection, e) || counters.mayLag(connection)) {
                 throw e;
             }
             writable = false;
-            warnOfRefusedWrite(counters, e);
+            reportRefusedWrite(counters, e);
             return null;
         }
     }
 
-    private void warnOfRefusedWrite(CounterTable counters, SQLException refusal) {
-        if (!warnedOfWrites) {
-            warnedOfWrites = true;
-            LOG.warn(
-                    "resource {}: a loss of the last commits of a killed application may go unnoticed, because its agent"
-                            + " can't count them ({}). An administrator has to run {}",
-                    settings.name(),
-                    JdbcPasswords.masked(String.valueOf(refusal.getMessage())).replace('\n', ' '),
-                    counters.grantSql(settings.userInWords()));
+    private void reportRefusedWrite(CounterTable counters, SQLException refusal) {
+        if (counted == null) {
+            unwritable.report("a loss of the last commits of a killed application may go unnoticed, because its agent"
+                    + " can't count them ("
+                    + JdbcPasswords.masked(String.valueOf(refusal.getMessage())).replace('\n', ' ')
+                    + "). An administrator has to run " + counters.grantSql(settings.userInWords()));
         }
     }
 

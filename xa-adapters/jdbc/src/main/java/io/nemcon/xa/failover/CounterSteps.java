@@ -3,8 +3,11 @@ package io.nemcon.xa.failover;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
+import io.nemcon.xa.internal.DatabaseRisks;
+import io.nemcon.xa.internal.RiskCause;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,16 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the steps of a data source's commit counter, over connections of its pool. So each runs on a server that is
  * admitted, and a server that has changed under an idle application is checked. Used by one thread at a time.
  */
 public final class CounterSteps implements CountedDatabase {
-
-    private static final Logger LOG = LoggerFactory.getLogger(CounterSteps.class);
 
     /** How long the database's refusal is remembered. After that, a privilege that was granted meanwhile is noticed. */
     private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -47,9 +46,9 @@ public final class CounterSteps implements CountedDatabase {
     private final CommitWatch watch;
     private final CounterTable table;
     private final Pool pool;
+    private final RiskCause unnoticedRestore;
 
     private long refusedUntilNanos = System.nanoTime();
-    private boolean refusalLogged;
     private int failedFirstSteps;
 
     public CounterSteps(AdapterSettings settings, CommitWatch watch, Pool pool) {
@@ -57,6 +56,23 @@ public final class CounterSteps implements CountedDatabase {
         this.watch = watch;
         this.table = watch.table;
         this.pool = pool;
+        this.unnoticedRestore = new RiskCause(settings, RiskKind.UNNOTICED_RESTORE);
+    }
+
+    /**
+     * Finds out before the first commit whether this user may count commits, if it is refused that it may not. A pool
+     * of read-only connections commits nothing.
+     */
+    public void probeIfRefused(Connection pooled) throws SQLException {
+        if (!new DatabaseRisks(settings).refuses(RiskKind.UNNOTICED_RESTORE) || pooled.isReadOnly()) {
+            return;
+        }
+        boolean autoCommit = pooled.getAutoCommit();
+        pooled.setAutoCommit(true);
+        if (!table.mayLag(pooled)) {
+            table.probeQuietly(pooled).ifPresent(this::noteRefusal);
+        }
+        pooled.setAutoCommit(autoCommit);
     }
 
     @Override
@@ -64,9 +80,10 @@ public final class CounterSteps implements CountedDatabase {
         watch.start(listener);
     }
 
+    /** While a refusal stops all branches, steps are tried without commits, because only a step can end it. */
     @Override
     public boolean hasUncountedCommits() {
-        return watch.commits.hasUncounted();
+        return watch.commits.hasUncounted() || unnoticedRestore.isRefused();
     }
 
     @Override
@@ -131,6 +148,7 @@ public final class CounterSteps implements CountedDatabase {
             return null;
         }
         failedFirstSteps = 0;
+        unnoticedRestore.withdraw();
         watch.onStep(step.counter());
         watch.commits.markCounted(uncounted.through());
         return step;
@@ -173,14 +191,8 @@ public final class CounterSteps implements CountedDatabase {
 
     private void noteRefusal(String why) {
         refusedUntilNanos = System.nanoTime() + REFUSED_NANOS;
-        if (!refusalLogged) {
-            refusalLogged = true;
-            LOG.warn(
-                    "resource {}: {}. An administrator has to run {}",
-                    settings.name(),
-                    table.describeRefusal(why),
-                    table.createAndGrantSql(settings.userInWords()));
-        }
+        unnoticedRestore.report(table.describeRefusal(why) + ". An administrator has to run "
+                + table.createAndGrantSql(settings.userInWords()));
     }
 
     @Override

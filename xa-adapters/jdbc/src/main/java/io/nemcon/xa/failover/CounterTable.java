@@ -4,6 +4,7 @@ import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.client.internal.OwnTransaction;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.ConnectionErrors;
@@ -121,6 +122,11 @@ public class CounterTable {
         return obstacle(connection);
     }
 
+    /** Like {@link #probe}, but has no driver log an error if nothing is missing. */
+    protected Optional<String> probeQuietly(Connection connection) throws SQLException {
+        return probe(connection);
+    }
+
     /** Returns a finding for the doctor if this user is known to be unable to count commits. */
     public static Optional<Finding> check(Connection connection, AdapterSettings settings) throws SQLException {
         CounterTable table = of(connection, settings);
@@ -128,7 +134,8 @@ public class CounterTable {
         return table.mayLag(connection)
                 ? Optional.empty()
                 : table.probe(connection)
-                        .map(why -> Finding.note(
+                        .map(why -> Finding.risk(
+                                RiskKind.UNNOTICED_RESTORE,
                                 "commit counter",
                                 table.describeRefusal(why),
                                 table.createAndGrantSql(settings.userInWords())));

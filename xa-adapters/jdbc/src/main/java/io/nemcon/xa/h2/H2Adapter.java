@@ -1,5 +1,6 @@
 package io.nemcon.xa.h2;
 
+import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -97,6 +98,11 @@ public final class H2Adapter
     @Override
     public CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException {
         return new H2CounterTable(connection, settings);
+    }
+
+    @Override
+    public DecisionTable decisionTable(Connection connection) throws SQLException {
+        return new H2DecisionTable(connection);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.nemcon.core.id.GroupId;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +28,7 @@ final class H2LastLedger {
         if (H2Identity.queryString(connection, "SELECT DATABASE_PATH()") == null) {
             return "";
         }
-        String last = H2Identity.queryString(
-                connection,
-                "SELECT REPLACE(VALUE_DEFINITION, '''') FROM INFORMATION_SCHEMA.CONSTANTS WHERE"
-                        + " UPPER(CONSTANT_NAME) = '" + CONSTANT_NAME + "'");
+        String last = readLast(connection);
         if (ownLedger.toString().equals(last)) {
             return "";
         }
@@ -40,6 +38,23 @@ final class H2LastLedger {
         } catch (SQLException notAllowed) {
             LOG.debug("the constant {} could not be written", CONSTANT_NAME, notAllowed);
         }
+        return describe(last);
+    }
+
+    /** Like {@link #recordAndDescribePrevious}, but records nothing. */
+    static String describeOther(Connection connection, GroupId ownLedger) throws SQLException {
+        String last = H2Database.isTooOld(connection) ? null : readLast(connection);
+        return ownLedger.toString().equals(last) ? "" : describe(last);
+    }
+
+    private static @Nullable String readLast(Connection connection) throws SQLException {
+        return H2Identity.queryString(
+                connection,
+                "SELECT REPLACE(VALUE_DEFINITION, '''') FROM INFORMATION_SCHEMA.CONSTANTS WHERE"
+                        + " UPPER(CONSTANT_NAME) = '" + CONSTANT_NAME + "'");
+    }
+
+    private static String describe(@Nullable String last) {
         return last == null ? "" : "the constant " + CONSTANT_NAME + " names ledger " + last;
     }
 }

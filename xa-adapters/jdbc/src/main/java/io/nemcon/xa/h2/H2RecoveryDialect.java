@@ -1,6 +1,7 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -47,5 +48,10 @@ public final class H2RecoveryDialect implements RecoveryDialect {
         return mode == Mode.UNDO
                 ? new UndoRecovery(settings, new H2UndoLog())
                 : new H2Recovery(settings, settings::connect, new H2PreparedBranches(new H2XaDataSource(settings)));
+    }
+
+    @Override
+    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
+        return H2LastLedger.describeOther(connection, own);
     }
 }

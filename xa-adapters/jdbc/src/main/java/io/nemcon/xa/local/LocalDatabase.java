@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.decision.DecisionTable;
@@ -15,10 +16,13 @@ import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.local.ServerSessions.Session;
+import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
@@ -26,6 +30,7 @@ import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -108,13 +113,17 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                         shared,
                         table,
                         dialect.commitRules(connection),
-                        DecisionCheck.checkLastResourceUse(table, connection, true),
+                        checkDecisions(settings, dialect, table, connection),
                         dialect.sessions(connection),
                         failoverOf(dialect, connection),
                         dialect.snapshotMarkers(shared),
                         dialect.localLimits(settings.url()));
             });
             shared.release();
+            DatabaseRisks risks = new DatabaseRisks(settings);
+            if (risks.applies(RiskKind.SEVERAL_SERVERS)) {
+                risks.report(WritableServers.check(settings));
+            }
             return database;
         } catch (SQLException e) {
             shared.close();
@@ -124,6 +133,21 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                     e.getSQLState(),
                     e);
         }
+    }
+
+    /** A replica decides nothing, so its settings are no risk. */
+    private static Finding checkDecisions(
+            AdapterSettings settings, LocalDialect dialect, DecisionTable table, Connection connection)
+            throws SQLException {
+        Finding decidedBy = DecisionCheck.checkLastResourceUse(table, connection, true);
+        if (!(dialect instanceof DatabaseAdapter)) {
+            new DatabaseRisks(settings)
+                    .notChecked(
+                            RiskKind.UNSAFE_LAST_RESOURCE,
+                            "Nemcon has no adapter that could ask whether this database forces and replicates its commits");
+        }
+        RecoveryDialect server = decidedBy.risk() == null ? null : RecoveryDialect.of(connection);
+        return server != null && server.isReadOnlyServer(connection) ? decidedBy.withRisk(null) : decidedBy;
     }
 
     /** Findings for the doctor. */
@@ -141,7 +165,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         }
         DecisionTable table = dialect.decisionTable(connection);
         Finding decisions = DecisionCheck.checkTableAccess(table, connection, settings.userInWords());
-        return List.of(
+        List<Finding> findings = new ArrayList<>(List.of(
                 Finding.ok(
                         "transactions",
                         decisions.verdict() == Finding.Verdict.OK
@@ -149,7 +173,9 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                                         + " transaction after the other databases have prepared"
                                 : "a transaction can use this database alone"),
                 decisions,
-                DecisionCheck.checkLastResourceUse(table, connection, true));
+                DecisionCheck.checkLastResourceUse(table, connection, true)));
+        findings.addAll(WritableServers.check(settings));
+        return findings;
     }
 
     private static @Nullable FailoverDialect failoverOf(LocalDialect dialect, Connection connection)

@@ -5,6 +5,8 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -16,6 +18,7 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -31,6 +34,10 @@ final class LocalRecovery implements ModeRecovery {
 
     private final AdapterSettings settings;
     private final SharedConnection connection;
+
+    /** Holds the sign of an embedded ledger. The other connection is closed too often for that. */
+    private final SharedConnection ledgerSign;
+
     private final AgentsDecisions decisions;
     private final CheckedServer checked;
     private final @Nullable FailoverDialect failover;
@@ -46,6 +53,7 @@ final class LocalRecovery implements ModeRecovery {
         this.failover = failover;
         this.settings = settings;
         this.connection = connection;
+        this.ledgerSign = new SharedConnection(settings::connect, settings.verifyTimeout());
         this.checked = new CheckedServer(this::withConnection, table);
         this.decisions = new AgentsDecisions(table, checked, settings.verifyTimeout());
     }
@@ -133,10 +141,33 @@ final class LocalRecovery implements ModeRecovery {
     @Override
     public void close() {
         connection.release();
+        ledgerSign.release();
     }
 
     @Override
     public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
-        return decisions.signOfOtherLedger(own);
+        String connected = showLedger(own);
+        return connected.isEmpty() ? decisions.signOfOtherLedger(own) : connected;
+    }
+
+    /**
+     * Rows show another ledger only after it has committed to several databases. A sign that shows it at once costs a
+     * connection, so only a client that refuses the risk leaves one, and only on a primary.
+     */
+    private String showLedger(GroupId own) throws ResourceUnreachableException {
+        FailoverDialect server = failover;
+        if (server == null
+                || settings.sideConnections() != null
+                || !RiskRegistry.of(settings.risks()).refuses(RiskKind.SHARED_EMBEDDED_LEDGER, name().value())) {
+            return "";
+        }
+        try {
+            return ledgerSign.run(open -> {
+                RecoveryDialect dialect = RecoveryDialect.of(open);
+                return dialect == null || server.isReadOnly(open) ? "" : dialect.showLedger(open, own);
+            });
+        } catch (SQLException e) {
+            throw new ResourceUnreachableException("resource " + name(), e);
+        }
     }
 }

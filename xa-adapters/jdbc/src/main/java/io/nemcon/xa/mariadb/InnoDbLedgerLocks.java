@@ -14,6 +14,8 @@ import java.util.Objects;
  */
 final class InnoDbLedgerLocks {
 
+    private static final String CONNECTED = "another embedded ledger is connected";
+
     /** Set if the server has no named locks, as in a Galera cluster. */
     private volatile boolean refused;
 
@@ -22,7 +24,7 @@ final class InnoDbLedgerLocks {
         if (refused) {
             return "";
         }
-        String prefix = "'nemcon-" + Integer.toHexString(Objects.hashCode(connection.getCatalog())) + "-";
+        String prefix = prefixOf(connection);
         String ledger = prefix + own + "'";
         String first = prefix + "first'";
         String second = prefix + "second'";
@@ -32,7 +34,7 @@ final class InnoDbLedgerLocks {
                     + ", 0) END");
             try (ResultSet row = statement.executeQuery("SELECT IS_USED_LOCK(" + first + ") <> IS_USED_LOCK(" + ledger
                     + ") OR IS_USED_LOCK(" + second + ") <> IS_USED_LOCK(" + ledger + ")")) {
-                return row.next() && row.getBoolean(1) ? "another embedded ledger is connected" : "";
+                return row.next() && row.getBoolean(1) ? CONNECTED : "";
             }
         } catch (SQLException e) {
             if (!MariaDbErrors.isRefusal(e)) {
@@ -41,5 +43,20 @@ final class InnoDbLedgerLocks {
             refused = true;
             return "";
         }
+    }
+
+    /** Like {@link #signOfOther}, but takes no lock. */
+    static String findOther(Connection connection, GroupId own) throws SQLException {
+        String prefix = prefixOf(connection);
+        String holder = "IFNULL(IS_USED_LOCK(" + prefix + own + "'), 0)";
+        String other = Queries.text(
+                connection,
+                "SELECT IS_USED_LOCK(" + prefix + "first') <> " + holder + " OR IS_USED_LOCK(" + prefix + "second') <> "
+                        + holder);
+        return "1".equals(other) ? CONNECTED : "";
+    }
+
+    private static String prefixOf(Connection connection) throws SQLException {
+        return "'nemcon-" + Integer.toHexString(Objects.hashCode(connection.getCatalog())) + "-";
     }
 }

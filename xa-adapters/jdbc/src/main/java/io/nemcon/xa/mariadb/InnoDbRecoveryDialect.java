@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.mariadb.undo.ServerKind;
@@ -139,5 +140,15 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
 
     private static boolean finds(Connection connection, String query) throws SQLException {
         return Queries.text(connection, query) != null;
+    }
+
+    @Override
+    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
+        return InnoDbLedgerLocks.findOther(connection, own);
+    }
+
+    @Override
+    public String showLedger(Connection connection, GroupId own) throws SQLException {
+        return new InnoDbLedgerLocks().signOfOther(connection, own);
     }
 }

@@ -53,7 +53,9 @@ public class MariaDbDecisionTable extends DecisionTable {
                 "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id, CAST(@@read_only AS CHAR), "
                         + "IF(CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF'), NULL, 'reader'), "
                         + ConnectionOwners.serverStarted(connection) + ")");
-        return ServerState.ofIncarnation(String.valueOf(run), crash);
+        return crash.isEmpty()
+                ? ServerState.ofIncarnation(String.valueOf(run), "")
+                : ServerState.ofUnforcedCommits(String.valueOf(run), crash);
     }
 
     /**
@@ -119,7 +121,7 @@ public class MariaDbDecisionTable extends DecisionTable {
      * Whether the user has the rights for these statements. Errors are handled in SQL, because the driver logs those
      * that reach it.
      */
-    private static boolean isAllowed(Connection connection, String statements) throws SQLException {
+    static boolean isAllowed(Connection connection, String statements) throws SQLException {
         return "1"
                 .equals(queryString(
                         connection,

@@ -3,6 +3,7 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
@@ -17,13 +18,9 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
 import org.mariadb.jdbc.export.HaMode;
 import org.mariadb.jdbc.export.SslMode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks whether a MariaDB or MySQL server can take part in transactions. Changes nothing there. Used once, by one thread. */
 final class MariaDbFacts {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MariaDbDatabase.class);
 
     private final AdapterSettings settings;
     private final List<Finding> findings = new ArrayList<>();
@@ -50,16 +47,14 @@ final class MariaDbFacts {
         return facts;
     }
 
-    /** Logs what an operator should know, and throws if there is a problem. */
+    /** Throws if there is a problem, and otherwise reports the risks and what else an operator should know. */
     void require(AdapterSettings settings) throws SQLException {
         for (Finding one : findings) {
             if (one.verdict() == Finding.Verdict.PROBLEM) {
                 throw new SQLException("resource " + settings.name() + ": " + one.sentence());
             }
-            if (one.verdict() == Finding.Verdict.NOTE) {
-                LOG.warn("resource {}: {}", settings.name(), one.sentence());
-            }
         }
+        new DatabaseRisks(settings).report(findings);
     }
 
     Facts facts() {
@@ -190,6 +185,8 @@ final class MariaDbFacts {
                             "the URL names no database, but undo mode needs the one that contains your tables and"
                                     + " their undo log",
                             "append the database name to the URL, as in jdbc:mariadb://host:3306/orders");
+                } else {
+                    findings.addAll(UncapturedRoutines.check(server.connection()));
                 }
                 return;
             }

@@ -2,11 +2,13 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.Position;
 import io.nemcon.agent.WitnessedBranch;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.NewTables;
@@ -44,6 +46,7 @@ final class MariaDbUndoLog implements UndoLog {
     private static final int BLOCK = 40;
 
     private final ResourceName resource;
+    private final DatabaseRisks risks;
 
     /** User for whom rights are granted in messages, as SQL writes it. */
     private final String user;
@@ -71,6 +74,7 @@ final class MariaDbUndoLog implements UndoLog {
 
     MariaDbUndoLog(AdapterSettings settings) {
         this.resource = settings.name();
+        this.risks = new DatabaseRisks(settings);
         this.user = settings.user() == null ? "USER" : settings.user();
         this.place = placeOf(settings);
         this.decisions = new MariaDbDecisionTable(databaseOf(settings));
@@ -327,7 +331,11 @@ final class MariaDbUndoLog implements UndoLog {
             if (tables != null) {
                 checkedTables = tables; // NewTables refuses those that are new among them
                 releaseChecked = true;
-                limitations.forEach(one -> LOG.warn("resource {}: {}; {} --grant-to {}", resource, one, FIX, user));
+                if (!limitations.isEmpty()) {
+                    risks.report(
+                            RiskKind.OUTDATED_TABLES,
+                            String.join(". Also, ", limitations) + "; " + FIX + " --grant-to " + user);
+                }
             }
             String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
             if (unknown == null) {

@@ -1,6 +1,7 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.internal.DriverConnections;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -41,27 +42,31 @@ final class MySqlChecks {
                             "SET PERSIST default_storage_engine = 'InnoDB'")),
             new Check(
                     "NOT @@log_bin OR @@binlog_format = 'ROW'",
-                    Finding.note(
+                    Finding.risk(
+                            RiskKind.UNSAFE_REPLICATION,
                             "replication",
                             "binlog_format is not ROW, and XA transactions that are logged as statements can deadlock a"
                                     + " replica",
                             "SET PERSIST binlog_format = 'ROW'")),
             new Check(
                     "@@innodb_flush_log_at_trx_commit = 1",
-                    Finding.note(
+                    Finding.risk(
+                            RiskKind.UNFORCED_COMMITS,
                             "durability",
                             "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or"
                                     + " prepared, and leave a transaction committed in only some of its databases",
                             "SET PERSIST innodb_flush_log_at_trx_commit = 1")),
             new Check(
                     "NOT @@log_bin OR @@sync_binlog = 1",
-                    Finding.note(
+                    Finding.risk(
+                            RiskKind.UNFORCED_COMMITS,
                             "durability",
                             "sync_binlog is not 1; after a power failure the server may roll back what it has committed"
                                     + " or prepared",
                             "SET PERSIST sync_binlog = 1")));
 
-    private static final Finding BEHIND_A_PROXY = Finding.note(
+    private static final Finding BEHIND_A_PROXY = Finding.risk(
+            RiskKind.DATABASE_PROXY,
             "direct connection",
             "a proxy sits between this process and the server, so deadlocks that span this database end only by a"
                     + " timeout, and after a lost answer Nemcon may terminate a server connection that the proxy has"
@@ -134,7 +139,8 @@ final class MySqlChecks {
         SQLException refusal = refusalToCreate(server, rows);
         return refusal == null
                 ? Finding.ok(MARKER_TABLE, rows.name() + " will be created by the first transaction")
-                : Finding.note(
+                : Finding.risk(
+                        RiskKind.MISSING_COMMIT_MARKERS,
                         MARKER_TABLE,
                         "this user cannot create the commit marker table (" + MariaDbErrors.message(refusal)
                                 + "), so after a crash an operator may have to find out by hand whether a branch"

@@ -136,11 +136,6 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
     }
 
     @Override
-    public String harmlessLimits() {
-        return NO_TEMPORARY_TABLES;
-    }
-
-    @Override
     public void close() {
         lockWaits.close();
         snapshots.close();

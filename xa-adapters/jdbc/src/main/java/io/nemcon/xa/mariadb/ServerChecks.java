@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.mariadb.undo.ServerKind;
@@ -163,7 +164,8 @@ final class ServerChecks {
     /** Since 12.3 the binary log may be kept by InnoDB, and then XA PREPARE does not reach a replica. */
     private void replication() throws SQLException {
         if (isBinaryLogInInnoDb()) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNSAFE_REPLICATION,
                     "replication",
                     "binlog_storage_engine is set, and such a binary log does not replicate XA PREPARE: after a"
                             + " failover the replica lacks every branch that was prepared but not yet committed",
@@ -175,14 +177,16 @@ final class ServerChecks {
     private void durability() throws SQLException {
         String flush = server.text("SELECT @@innodb_flush_log_at_trx_commit");
         if (!"1".equals(flush) && !"3".equals(flush)) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNFORCED_COMMITS,
                     "durability",
                     "innodb_flush_log_at_trx_commit is not 1; a crash may lose what the server has committed or"
                             + " prepared, and leave a transaction committed in only some of its databases",
                     "SET GLOBAL innodb_flush_log_at_trx_commit = 1"));
         }
         if ("1".equals(server.text("SELECT @@log_bin AND @@sync_binlog <> 1")) && !isBinaryLogInInnoDb()) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNFORCED_COMMITS,
                     "durability",
                     "sync_binlog is not 1; a power failure may lose commits and prepared branches from the binary log,"
                             + " so that the"

@@ -5,6 +5,7 @@ import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.WaitingBranch;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Decisions;
 import io.nemcon.xa.decision.SharedConnection;
@@ -12,12 +13,14 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.handle.WorkGate;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.timeouts.TimeoutPolicy;
@@ -27,6 +30,8 @@ import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
@@ -91,6 +96,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     static PostgresDatabase check(AdapterSettings settings) throws SQLException {
         Facts facts = PostgresFacts.of(settings);
         boolean preparable = settings.mode() != Mode.LOCAL;
+        List<Finding> reported = new ArrayList<>();
         for (Finding one : facts.findings()) {
             preparable &= !one.unableToPrepare();
             if (one.verdict() == Verdict.PROBLEM) {
@@ -98,10 +104,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                         + (one.check().equals(PostgresFacts.PREPARED) ? OR_DECIDE : ""));
             }
             boolean aboutPreparing = one.unableToPrepare() || one.check().equals(PostgresFacts.PREPARED);
-            if (one.verdict() == Verdict.NOTE && !(aboutPreparing && settings.isOnlyResource())) {
-                LOG.warn("resource {}: {}", settings.name(), one.sentence());
+            if (!(aboutPreparing && (settings.isOnlyResource() || settings.mode() == Mode.LOCAL))) {
+                reported.add(one);
             }
         }
+        new DatabaseRisks(settings).report(reported);
         PostgresDatabase database = new PostgresDatabase(settings, preparable);
         if (facts.findings().stream().anyMatch(one -> one.check().equals(PostgresFacts.POOLER))) {
             database.timelines.foundPooler();
@@ -109,8 +116,17 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         return database;
     }
 
-    /** Asks whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
-    boolean detectPooler() {
+    private void checkDurability() {
+        DatabaseRisks risks = new DatabaseRisks(settings);
+        try {
+            risks.report(PostgresFacts.ofDurability(settings));
+        } catch (SQLException e) {
+            risks.notChecked(RiskKind.UNFORCED_COMMITS, "its settings could not be read: " + Connecting.describe(e));
+        }
+    }
+
+    /** Reports unforced commits, and returns whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
+    boolean examineForUndo() {
         try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             connection.setNetworkTimeout(null, millis(settings.verifyTimeout()));
             if (Pooler.detect(connection)) {
@@ -121,7 +137,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                     "resource {}: could not check yet whether the server is behind a connection pooler",
                     settings.name(),
                     e);
+            return isBehindPooler();
         }
+        checkDurability();
         return isBehindPooler();
     }
 

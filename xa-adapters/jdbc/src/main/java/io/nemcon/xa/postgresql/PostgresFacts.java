@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.text.Durations;
 import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Facts;
@@ -91,7 +92,7 @@ final class PostgresFacts {
                                 driver + " needs one extra round trip for each commit",
                                 "use org.postgresql:postgresql 42.7.2 or newer"));
         facts.pooler(settings);
-        facts.preparedTransactions(settings.maySkipPrepare(), settings.mode() == Mode.LOCAL);
+        facts.preparedTransactions(settings.maySkipPrepare(), settings.mode() == Mode.LOCAL, forOthers);
         if (forOthers) {
             facts.findings.add(new PostgresRights(server).finding());
             String user =
@@ -105,6 +106,16 @@ final class PostgresFacts {
         facts.standby(forOthers);
         facts.durability();
         return new Facts("PostgreSQL " + server.text("show server_version"), driver, true, facts.findings);
+    }
+
+    /** Checks only whether commits are forced to disk, for undo mode. */
+    static List<Finding> ofDurability(AdapterSettings settings) throws SQLException {
+        try (PostgresInspection server =
+                PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
+            PostgresFacts facts = new PostgresFacts(server);
+            facts.durability();
+            return facts.findings;
+        }
     }
 
     private static String fixFor(SQLException e) {
@@ -170,7 +181,7 @@ final class PostgresFacts {
                                         + " connect directly to the server"));
     }
 
-    private void preparedTransactions(boolean maySkip, boolean local) throws SQLException {
+    private void preparedTransactions(boolean maySkip, boolean local, boolean examined) throws SQLException {
         long limit = number("select current_setting('max_prepared_transactions')");
         if (limit == 0 && maySkip) {
             findings.add(new Finding(
@@ -181,7 +192,8 @@ final class PostgresFacts {
                             + " resources must be able to prepare. Such a transaction cannot span services,"
                             + " and cannot use locks if it includes a database in undo mode",
                     PostgresErrors.RAISE_PREPARED,
-                    true));
+                    true,
+                    local ? null : RiskKind.LOCAL_MODE_FALLBACK));
             return;
         }
         if (limit == 0) {
@@ -211,7 +223,7 @@ final class PostgresFacts {
             findings.add(Finding.ok("max_prepared_transactions", message));
         }
         long connections = number("select current_setting('max_connections')");
-        if (limit < connections) {
+        if (examined && limit < connections) { // An application's pools are usually much smaller.
             findings.add(Finding.note(
                     "max_prepared_transactions",
                     "is " + limit + " while max_connections is " + connections
@@ -235,21 +247,24 @@ final class PostgresFacts {
 
     private void durability() throws SQLException {
         if ("off".equals(server.text("show fsync"))) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNFORCED_COMMITS,
                     "durability",
                     "fsync is off; a crash of the server may lose prepared transactions",
                     "ALTER SYSTEM SET fsync = on and SELECT pg_reload_conf()"));
         }
         String synchronous = server.text("show synchronous_commit");
         if ("local".equals(synchronous) && !"".equals(server.text("show synchronous_standby_names"))) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNFORCED_COMMITS,
                     "durability",
                     "synchronous_commit is local; a one-phase commit does not wait for the synchronous standby, and a"
                             + " failover may lose it unnoticed (prepared transactions always wait)",
                     "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
         }
         if ("off".equals(synchronous)) {
-            findings.add(Finding.note(
+            findings.add(Finding.risk(
+                    RiskKind.UNFORCED_COMMITS,
                     "durability",
                     "synchronous_commit is off; a crash of the server may lose one-phase commits that it acknowledged"
                             + " (prepared transactions are always forced to disk)",

@@ -35,6 +35,9 @@ final class PostgresLedgerSigns {
 
     private static final String THE_SCHEMA = " from pg_catalog.pg_namespace where nspname = '" + SCHEMA + "'";
 
+    private static final String LAST_LEDGER = "select pg_catalog.obj_description(oid, 'pg_namespace')" + THE_SCHEMA;
+    private static final String CONNECTED = "another embedded ledger is connected";
+
     private static final String MAY_RECORD = "select 1 where has_database_privilege(current_database(), 'create')"
             + " and current_setting('transaction_read_only') = 'off'"
             + " and not exists (select" + THE_SCHEMA + " and not pg_has_role(nspowner, 'usage'))";
@@ -45,18 +48,31 @@ final class PostgresLedgerSigns {
     /** Leaves the signs of this ledger, and describes one of another ledger; empty if there is none. */
     String signOfOther(Connection connection, boolean pooled, GroupId own) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            String last = text(statement, "select pg_catalog.obj_description(oid, 'pg_namespace')" + THE_SCHEMA);
+            String last = text(statement, LAST_LEDGER);
             if (!recorded && !last.equals(own.toString())) {
                 record(statement, own);
             }
             recorded = true;
             if (!pooled && isAnotherConnected(statement, own)) {
-                return "another embedded ledger is connected";
+                return CONNECTED;
             }
-            return last.isEmpty() || last.equals(own.toString())
-                    ? ""
-                    : "the comment of the schema " + SCHEMA + " names ledger " + last;
+            return describeLast(last, own);
         }
+    }
+
+    /** Like {@link #signOfOther}, but leaves no sign. */
+    static String findOther(Connection connection, GroupId own) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return !text(statement, MAY_LOCK).isEmpty() && isLockedByOther(statement, own)
+                    ? CONNECTED
+                    : describeLast(text(statement, LAST_LEDGER), own);
+        }
+    }
+
+    private static String describeLast(String last, GroupId own) {
+        return last.isEmpty() || last.equals(own.toString())
+                ? ""
+                : "the comment of the schema " + SCHEMA + " names ledger " + last;
     }
 
     /** The commit does not wait for a standby, and no statement waits long for a lock. */
@@ -80,10 +96,18 @@ final class PostgresLedgerSigns {
         if (text(statement, MAY_LOCK).isEmpty()) {
             return false;
         }
-        int id = Long.hashCode(own.bits()) & Integer.MAX_VALUE;
+        int id = lockKeyOf(own);
         statement.execute("select pg_catalog.pg_try_advisory_lock_shared(" + KEY + ", " + id + ") where not exists ("
                 + HOLDERS + " and pid = pg_catalog.pg_backend_pid())");
-        return !text(statement, HOLDERS + " and objid <> " + id).isEmpty();
+        return isLockedByOther(statement, own);
+    }
+
+    private static boolean isLockedByOther(Statement statement, GroupId own) throws SQLException {
+        return !text(statement, HOLDERS + " and objid <> " + lockKeyOf(own)).isEmpty();
+    }
+
+    private static int lockKeyOf(GroupId own) {
+        return Long.hashCode(own.bits()) & Integer.MAX_VALUE;
     }
 
     private static String text(Statement statement, String query) throws SQLException {

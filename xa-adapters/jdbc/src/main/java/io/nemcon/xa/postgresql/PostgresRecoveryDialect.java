@@ -1,6 +1,7 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -82,5 +83,10 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
             }
         }
         return found;
+    }
+
+    @Override
+    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
+        return PostgresLedgerSigns.findOther(connection, own);
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.decision.ServerState;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -8,6 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
 /**
@@ -50,7 +52,8 @@ final class PostgresServerState {
                     row.getBoolean("synchronous"),
                     Objects.toString(row.getString("decisions"), ""),
                     unsuitable(row, redo, byAdapter && isPooled(connection, row.getInt("pid"))),
-                    weakness(row, redo));
+                    weakness(row, redo),
+                    riskOf(row, redo));
         } catch (SQLException e) {
             String state = String.valueOf(e.getSQLState());
             if (!state.matches(PostgresErrors.UNAVAILABLE)) {
@@ -80,9 +83,7 @@ final class PostgresServerState {
 
     private static String weakness(ResultSet row, boolean redo) throws SQLException {
         List<String> sentences = new ArrayList<>();
-        boolean copied =
-                row.getBoolean("streamed") || row.getString("replicator") != null || row.getBoolean("archived");
-        if (copied && !row.getBoolean("synchronous")) {
+        if (hasAsynchronousCopy(row)) {
             sentences.add(
                     "A failover to an asynchronous standby, or a recovery from the archive, loses the last decisions,"
                             + " and an operator has to resolve those transactions.");
@@ -96,6 +97,19 @@ final class PostgresServerState {
                     + " doubt before you apply it.");
         }
         return String.join(" ", sentences);
+    }
+
+    private static @Nullable RiskKind riskOf(ResultSet row, boolean redo) throws SQLException {
+        if (redo || hasAsynchronousCopy(row)) {
+            return RiskKind.UNSAFE_LAST_RESOURCE;
+        }
+        return row.getBoolean("forced") ? null : RiskKind.UNFORCED_COMMITS;
+    }
+
+    private static boolean hasAsynchronousCopy(ResultSet row) throws SQLException {
+        boolean copied =
+                row.getBoolean("streamed") || row.getString("replicator") != null || row.getBoolean("archived");
+        return copied && !row.getBoolean("synchronous");
     }
 
     private static boolean hasRedoLog(Connection connection) throws SQLException {

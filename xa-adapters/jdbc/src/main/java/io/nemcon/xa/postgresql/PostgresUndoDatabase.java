@@ -76,7 +76,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
      */
     @Override
     public void configure(HikariConfig pool) {
-        boolean pooled = plain.detectPooler();
+        boolean pooled = plain.examineForUndo();
         plain.configure(pool);
         pool.getDataSourceProperties().remove(Mode.PROPERTY); // no driver knows it
         if (pool.getDataSource() != null) {
@@ -89,7 +89,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
     /** The application's connections lack that option, so capture is turned on for each branch. */
     @Override
     public boolean configureForApplicationPool() {
-        plain.detectPooler();
+        plain.examineForUndo();
         capturing.assumeOffByDefault();
         return false;
     }

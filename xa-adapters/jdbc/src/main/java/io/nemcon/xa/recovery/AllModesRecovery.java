@@ -267,6 +267,14 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     }
 
     @Override
+    public String findOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
+        return configured.withConnection(connection -> {
+            RecoveryDialect dialect = RecoveryDialect.of(connection);
+            return dialect == null ? "" : dialect.findOtherLedger(connection, ownGroup);
+        });
+    }
+
+    @Override
     public String signOfOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
         return configured.signOfOtherLedger(ownGroup);
     }

@@ -1,6 +1,7 @@
 package io.nemcon.xa.recovery;
 
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -60,5 +61,15 @@ public interface RecoveryDialect {
             }
         }
         return null;
+    }
+
+    /** Describes a sign that the agent of another embedded ledger has left; empty if there is none. Changes nothing. */
+    default String findOtherLedger(Connection connection, GroupId own) throws SQLException {
+        return "";
+    }
+
+    /** Shows this embedded ledger to others while the connection is open, and describes another one that does so. */
+    default String showLedger(Connection connection, GroupId own) throws SQLException {
+        return "";
     }
 }

@@ -106,7 +106,7 @@ public interface AdaptedDatabase {
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     String limits();
 
-    /** The part of {@link #limits} that needs no warning, because it weakens no guarantee and cannot be fixed. */
+    /** No longer used: limits are logged as information, and what can go wrong is reported as a risk. */
     default String harmlessLimits() {
         return "";
     }

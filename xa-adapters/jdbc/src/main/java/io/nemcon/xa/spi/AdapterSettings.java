@@ -1,16 +1,16 @@
 package io.nemcon.xa.spi;
 
-import java.util.List;
-import io.nemcon.client.risk.Risks;
-import io.nemcon.client.risk.RiskPolicy;
-import io.nemcon.client.internal.RiskRegistry;
 import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.ResourceName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Supplier;
@@ -75,7 +75,17 @@ public record AdapterSettings(
             boolean onePhaseWitness,
             @Nullable Supplier<Credentials> login,
             @Nullable SideConnections sideConnections) {
-        this(name, url, user, password, properties, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections,
+        this(
+                name,
+                url,
+                user,
+                password,
+                properties,
+                verifyTimeout,
+                answerTimeout,
+                onePhaseWitness,
+                login,
+                sideConnections,
                 new RiskRegistry(RiskPolicy.WARN, List.of(), false));
     }
 
@@ -202,7 +212,17 @@ public record AdapterSettings(
         Map<String, String> all = new HashMap<>(properties);
         all.put(key, value);
         return new AdapterSettings(
-                name, url, user, password, all, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections, risks);
+                name,
+                url,
+                user,
+                password,
+                all,
+                verifyTimeout,
+                answerTimeout,
+                onePhaseWitness,
+                login,
+                sideConnections,
+                risks);
     }
 
     /** A copy for a database that is reached through these connections. Its URL only describes it. */
@@ -224,7 +244,17 @@ public record AdapterSettings(
     /** A copy that reports to these risks. */
     public AdapterSettings withRisks(Risks ofClient) {
         return new AdapterSettings(
-                name, url, user, password, properties, verifyTimeout, answerTimeout, onePhaseWitness, login, sideConnections, ofClient);
+                name,
+                url,
+                user,
+                password,
+                properties,
+                verifyTimeout,
+                answerTimeout,
+                onePhaseWitness,
+                login,
+                sideConnections,
+                ofClient);
     }
 
     /** Leaves out passwords and properties, which may hold secrets. */

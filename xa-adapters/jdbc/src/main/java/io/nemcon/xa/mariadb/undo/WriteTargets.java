@@ -55,7 +55,7 @@ public final class WriteTargets {
     }
 
     /** Returns a database other than its own that a trigger or routine with this body may write to. */
-    static Optional<String> otherThan(String own, String body) {
+    public static Optional<String> otherThan(String own, String body) {
         return of(body, own).stream()
                 .map(Target::database)
                 .filter(one -> !one.equalsIgnoreCase(own))

@@ -30,7 +30,9 @@ class DoctorCommandTest {
         assertThat(doctor.out())
                 .contains("ok       prepare")
                 .contains("ok       read-only branch")
-                .contains("ready to take part in transactions; commit mode: XAResource");
+                .contains("SKIPPED  own session killed")
+                .contains("no problem found, but 1 check was skipped (own session killed); commit mode: XAResource")
+                .doesNotContain("ready to");
         assertThat(doctor.out().lines().mapToInt(String::length).max().orElse(0))
                 .isLessThan(160);
     }
@@ -43,6 +45,17 @@ class DoctorCommandTest {
         assertThat(doctor.out())
                 .startsWith("{\"resource\":\"orders\",\"server\":\"H2 ")
                 .contains("\"fit\":true", "\"mode\":\"XAResource\"", "{\"check\":\"prepare\",\"verdict\":\"ok\"");
+    }
+
+    @Test
+    void aFindingNamesItsRiskAndLeavesTheExitCodeAlone(@TempDir Path folder) {
+        String url = "jdbc:h2:" + folder.resolve("orders");
+
+        assertThat(doctor.run("--url", url, "--mode", "local")).isZero();
+        assertThat(doctor.out()).contains("risk: unforced-commits");
+        assertThat(doctor.run("--url", url, "--mode", "local", "--output", "json"))
+                .isZero();
+        assertThat(doctor.out()).contains("\"risk\":\"unforced-commits\"", "\"skipped\":0");
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.nemcon.xa.h2;
+
+import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.local.QualifiedTable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** The table of decisions in H2, which by default writes a commit to its file only after a delay. Immutable. */
+final class H2DecisionTable extends QualifiedTable {
+
+    H2DecisionTable(Connection connection) throws SQLException {
+        super(connection, connection.getSchema());
+    }
+
+    @Override
+    protected ServerState queryServerState(Connection connection) throws SQLException {
+        return H2Identity.queryString(connection, "SELECT DATABASE_PATH()") != null && delaysWrites(connection)
+                ? ServerState.ofUnforcedCommits(
+                        "",
+                        "Killing H2's process can lose the last decisions, because it writes commits to its file only"
+                                + " after a delay: append ;WRITE_DELAY=0 to the URL.")
+                : super.queryServerState(connection);
+    }
+
+    /** The columns have other names before H2 2.0. A stored value is listed first, and has no effect after a restart. */
+    private static boolean delaysWrites(Connection connection) throws SQLException {
+        boolean delays = true;
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT * FROM INFORMATION_SCHEMA.SETTINGS")) {
+            while (rows.next()) {
+                if ("WRITE_DELAY".equalsIgnoreCase(rows.getString(1))) {
+                    delays = !"0".equals(rows.getString(2));
+                }
+            }
+        }
+        return delays;
+    }
+}

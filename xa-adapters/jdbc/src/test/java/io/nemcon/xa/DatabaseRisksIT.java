@@ -1,0 +1,396 @@
+package io.nemcon.xa;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.doctor.Doctor;
+import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.TestMariaDb;
+import io.nemcon.xa.testkit.TestMySql;
+import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.undo.Undo;
+import jakarta.transaction.RollbackException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Provokes each risk of a database server. */
+class DatabaseRisksIT {
+
+    private static final String DATABASE = "risks";
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void closeAll() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+
+    private <T extends AutoCloseable> T keep(T closeable) {
+        opened.push(closeable);
+        return closeable;
+    }
+
+    private NemconConfig config(RiskPolicy policy) {
+        return NemconConfig.embedded(folder.resolve("ledger")).risks(policy);
+    }
+
+    private static NemconDataSourceBuilder orders(Nemcon nemcon) {
+        return NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2);
+    }
+
+    /** The start is refused, and nothing is registered. With the default policy it starts, and has only this risk. */
+    private void assertRisk(RiskKind kind, String detail, UnaryOperator<NemconDataSourceBuilder> setUp)
+            throws SQLException {
+        assertRefused(kind, detail, setUp);
+        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.WARN));
+                NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
+            assertThat(PlainSql.number(orders, "select 1")).isOne();
+            assertThat(nemcon.risks().needingAttention()).extracting(Risk::kind).containsExactly(kind);
+        }
+    }
+
+    private void assertRefused(RiskKind kind, String detail, UnaryOperator<NemconDataSourceBuilder> setUp) {
+        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.REFUSE))) {
+            assertThatThrownBy(() -> setUp.apply(orders(nemcon)).build())
+                    .isInstanceOf(RiskRefusedException.class)
+                    .hasMessageContainingAll(kind.id() + ":orders", detail);
+            assertThat(ParticipantAgent.of(nemcon).vitals()).isEmpty();
+        }
+    }
+
+    private void assertNoRisk(UnaryOperator<NemconDataSourceBuilder> setUp) throws SQLException {
+        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.REFUSE));
+                NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
+            assertThat(PlainSql.number(orders, "select 1")).isOne();
+            assertThat(nemcon.risks().list()).isEmpty();
+        }
+    }
+
+    private static String postgres() throws SQLException {
+        TestPostgres.resetDatabase(DATABASE);
+        String url = TestPostgres.ownerUrl(DATABASE, TestPostgres.port());
+        TestPostgres.executeAsSuperuser(
+                url, "drop schema if exists nemcon, nemcon_settled, nemcon_ledger, nemcon_tx cascade");
+        TestPostgres.execute(url, "create table item (id int primary key)");
+        return url;
+    }
+
+    private static String mariaDb() throws SQLException {
+        TestMariaDb.recreateDatabase(DATABASE);
+        String url = TestMariaDb.url(DATABASE, TestMariaDb.port());
+        TestMariaDb.execute(url, "create table item (id int primary key)");
+        return url;
+    }
+
+    private static UnaryOperator<NemconDataSourceBuilder> mySql() throws SQLException {
+        TestMySql.resetDatabase(DATABASE);
+        return builder -> builder.url(TestMySql.url(DATABASE, TestMySql.port()))
+                .user(TestMySql.USER)
+                .password(TestMySql.PASSWORD);
+    }
+
+    private NemconDataSource stock(Nemcon nemcon) throws SQLException {
+        NemconDataSource stock = keep(NemconDataSource.builder(nemcon, "stock")
+                .url("jdbc:h2:" + folder.resolve("stock"))
+                .build());
+        PlainSql.execute(stock, "create table item (id int primary key)");
+        return stock;
+    }
+
+    private static void insertInBoth(Nemcon nemcon, NemconDataSource orders, NemconDataSource stock, int id)
+            throws Exception {
+        nemcon.userTransaction().begin();
+        try {
+            PlainSql.execute(stock, "insert into item values (" + id + ")");
+            PlainSql.execute(orders, "insert into item values (" + id + ")");
+        } catch (SQLException e) {
+            nemcon.userTransaction().rollback();
+            throw e;
+        }
+        nemcon.userTransaction().commit();
+    }
+
+    @Test
+    void postgresWithoutSynchronousCommitsInEveryMode() throws Exception {
+        String url = postgres();
+        String unforced = url + "&options=-c%20synchronous_commit=off";
+        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced));
+        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced)
+                .mode(Mode.LOCAL));
+        assertNoRisk(builder -> builder.url(unforced).onlyResource(true));
+        Undo.in(url, null, null).installAll();
+        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced)
+                .mode(Mode.UNDO));
+
+        Duration timeout = Duration.ofSeconds(5);
+        AdapterSettings settings = new AdapterSettings(
+                new ResourceName("orders"), unforced, null, null, Map.of(), timeout, timeout, false);
+        assertThat(Doctor.examine(settings).findings())
+                .extracting(Finding::risk)
+                .contains(RiskKind.UNFORCED_COMMITS);
+    }
+
+    @Test
+    void innoDbThatDoesNotFlushItsLogStartsOnceThatIsFixed() throws Exception {
+        String url = mariaDb();
+        AutoCloseable fix = keep(() -> TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 1"));
+        TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 2");
+        assertRisk(RiskKind.UNFORCED_COMMITS, "innodb_flush_log_at_trx_commit", builder -> builder.url(url));
+        assertRisk(RiskKind.UNFORCED_COMMITS, "innodb_flush_log_at_trx_commit", builder -> builder.url(url)
+                .mode(Mode.LOCAL));
+
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        assertThatThrownBy(() -> orders(nemcon).url(url).build()).isInstanceOf(RiskRefusedException.class);
+        fix.close();
+        insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock(nemcon), 1);
+        assertThat(nemcon.risks().list()).isEmpty();
+    }
+
+    @Test
+    void h2FileThatDecidesWithADelay() throws Exception {
+        String url = "jdbc:h2:" + folder.resolve("orders");
+        assertRisk(RiskKind.UNFORCED_COMMITS, ";WRITE_DELAY=0", builder -> builder.url(url)
+                .mode(Mode.LOCAL));
+        assertNoRisk(builder -> builder.url(url).onlyResource(true));
+        assertNoRisk(builder -> builder.url(url + ";WRITE_DELAY=0").mode(Mode.LOCAL));
+    }
+
+    @Test
+    void aDatabaseThatIsDownIsNotCheckedUntilItStarts() throws Exception {
+        String url = "jdbc:h2:" + folder.resolve("orders");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        assertThatThrownBy(() -> orders(nemcon).url(url + ";IFEXISTS=TRUE").build())
+                .isInstanceOf(SQLException.class);
+        assertThat(nemcon.risks().list()).extracting(Risk::status).containsExactly(Risk.Status.NOT_CHECKED);
+
+        keep(orders(nemcon).url(url).build());
+        assertThat(nemcon.risks().list()).isEmpty();
+    }
+
+    @Test
+    void aSecondDataSourceOfTheSameNameDoesNotStopTheFirst() throws Exception {
+        String url = postgres();
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).build());
+        assertThatThrownBy(() -> orders(nemcon)
+                        .url(url + "&options=-c%20synchronous_commit=off")
+                        .build())
+                .hasMessageContaining("registered already");
+
+        insertInBoth(nemcon, orders, stock(nemcon), 1);
+        assertThat(nemcon.risks().list()).isEmpty();
+    }
+
+    @Test
+    void aLastResourceThatGetsAStandbyDecidesNothingUntilThatIsGone() throws Exception {
+        String url = postgres();
+        String addStandby = "select pg_create_physical_replication_slot('risks')";
+        AutoCloseable dropStandby = keep(() -> TestPostgres.executeAsSuperuser(
+                url, "select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = 'risks'"));
+        TestPostgres.executeAsSuperuser(url, addStandby);
+        assertRisk(RiskKind.UNSAFE_LAST_RESOURCE, "asynchronous standby", builder -> builder.url(url)
+                .mode(Mode.LOCAL));
+        assertNoRisk(builder -> builder.url(url));
+        dropStandby.close();
+
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).mode(Mode.LOCAL).build());
+        NemconDataSource stock = stock(nemcon);
+        TestPostgres.executeAsSuperuser(url, addStandby);
+        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 1))
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining(RiskKind.UNSAFE_LAST_RESOURCE.id());
+        assertThat(PlainSql.number(orders, "select count(*) from item")).isZero();
+        assertThat(PlainSql.number(stock, "select count(*) from item")).isZero();
+
+        dropStandby.close();
+        await().ignoreExceptions().untilAsserted(() -> insertInBoth(nemcon, orders, stock, 1));
+        assertThat(nemcon.risks().list()).isEmpty();
+    }
+
+    @Test
+    void aDecisionTableOfAnEarlierRelease() throws Exception {
+        String url = postgres();
+        TestPostgres.executeAsSuperuser(
+                url,
+                "create schema nemcon_tx",
+                "create table nemcon_tx.nemcon_decision (gtrid char(56) primary key, outcome char(1) not null, decided_at bigint not null)",
+                "grant all on schema nemcon_tx to public",
+                "grant all on nemcon_tx.nemcon_decision to public");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).mode(Mode.LOCAL).build());
+        NemconDataSource stock = stock(nemcon);
+
+        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 1))
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContainingAll(RiskKind.OUTDATED_TABLES.id(), "ALTER TABLE");
+        assertThat(PlainSql.number(orders, "select count(*) from item")).isZero();
+        assertThat(PlainSql.number(stock, "select count(*) from item")).isZero();
+    }
+
+    @Test
+    void postgresThatCannotPrepareAlthoughNobodyChoseLocalMode() throws Exception {
+        String url = TestPostgres.createOwnerRole(keep(PostgresServer.builder()
+                .setting("max_prepared_transactions", "0")
+                .start()));
+        assertRisk(RiskKind.LOCAL_MODE_FALLBACK, "max_prepared_transactions is 0", builder -> builder.url(url));
+        assertNoRisk(builder -> builder.url(url).mode(Mode.LOCAL));
+        assertNoRisk(builder -> builder.url(url).onlyResource(true));
+    }
+
+    @Test
+    void aDataSourceOnWhichTwoPhaseModeIsImpossible() throws Exception {
+        JdbcDataSource given = new JdbcDataSource();
+        given.setURL("jdbc:h2:mem:fallback");
+        assertRisk(
+                RiskKind.LOCAL_MODE_FALLBACK, "has to open its connections itself", builder -> builder.dataSource(given)
+                        .preferTwoPhase(reason -> {}));
+        assertNoRisk(builder -> builder.dataSource(given));
+    }
+
+    @Test
+    void aRefusalIsNoReasonToFallBackToLocalMode() throws Exception {
+        PGSimpleDataSource given = new PGSimpleDataSource();
+        given.setURL(postgres() + "&options=-c%20synchronous_commit=off");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+
+        assertThatThrownBy(() -> orders(nemcon)
+                        .dataSource(given)
+                        .preferTwoPhase(reason -> {})
+                        .build())
+                .isInstanceOf(RiskRefusedException.class);
+        assertThat(nemcon.risks().list()).extracting(Risk::kind).containsExactly(RiskKind.UNFORCED_COMMITS);
+        await().until(() -> TestPostgres.selectValue(
+                        given.getURL() + "&user=" + TestPostgres.OWNER,
+                        "select count(*) from pg_stat_activity where datname = current_database() and backend_type = 'client backend'")
+                .equals("1"));
+    }
+
+    @Test
+    void mySqlThatLogsStatements() throws Exception {
+        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
+        keep(() -> TestMySql.execute("set global binlog_format = 'ROW'"));
+        TestMySql.execute("set global binlog_format = 'MIXED'");
+        assertRisk(RiskKind.UNSAFE_REPLICATION, "binlog_format is not ROW", setUp);
+    }
+
+    @Test
+    void aUserWhoMayNotCreateTheTableOfCommitMarkers() throws Exception {
+        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
+        TestMySql.execute("revoke create on " + DATABASE + ".* from " + TestMySql.USER);
+        assertRisk(RiskKind.MISSING_COMMIT_MARKERS, "CREATE TABLE", setUp);
+        assertRefused(RiskKind.UNNOTICED_RESTORE, "nemcon_counter", builder -> setUp.apply(builder)
+                .mode(Mode.LOCAL));
+    }
+
+    @Test
+    void aPrivilegeForCommitMarkersThatIsLostAfterTheStart() throws Exception {
+        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
+        TestMySql.execute("create table " + DATABASE + ".item (id int primary key)");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(setUp.apply(orders(nemcon)).build());
+        NemconDataSource stock = stock(nemcon);
+        TestMySql.execute("revoke create on " + DATABASE + ".* from " + TestMySql.USER);
+
+        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 1))
+                .hasMessageContaining(RiskKind.MISSING_COMMIT_MARKERS.id());
+        assertThat(PlainSql.number(orders, "select count(*) from item")).isZero();
+    }
+
+    @Test
+    void aUserWhoMayNotCreateTheCommitCounter() throws Exception {
+        String url = postgres();
+        keep(() -> TestPostgres.execute(url, "grant create on database " + DATABASE + " to current_user"));
+        TestPostgres.execute(url, "revoke create on database " + DATABASE + " from current_user");
+        assertRefused(RiskKind.UNNOTICED_RESTORE, "CREATE TABLE", builder -> builder.url(url));
+        assertNoRisk(
+                builder -> builder.url(url).pool(pool -> pool.setReadOnly(true)).examine(false));
+
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.WARN)));
+        insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock(nemcon), 1);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(nemcon.risks().list())
+                        .extracting(Risk::key)
+                        .containsExactly("unnoticed-restore:orders"));
+    }
+
+    @Test
+    void localModeOnTwoWritableServers() throws Exception {
+        mariaDb();
+        TestMySql.resetDatabase(DATABASE);
+        String servers = "//127.0.0.1:" + TestMariaDb.port() + ",127.0.0.1:" + TestMySql.port() + "/" + DATABASE
+                + "?user=root&allowPublicKeyRetrieval=true";
+        assertRisk(RiskKind.SEVERAL_SERVERS, "2 servers", builder -> builder.url("jdbc:mariadb:" + servers)
+                .mode(Mode.LOCAL));
+        assertRefused(
+                RiskKind.SEVERAL_SERVERS, "2 servers", builder -> builder.url("jdbc:mariadb:loadbalance:" + servers)
+                        .mode(Mode.LOCAL));
+
+        keep(() -> TestMySql.execute("set global read_only = off"));
+        TestMySql.execute("set global read_only = on");
+        assertNoRisk(builder -> builder.url("jdbc:mariadb:" + servers).mode(Mode.LOCAL));
+    }
+
+    @Test
+    void aRoutineThatWritesToAnotherDatabaseInUndoMode() throws Exception {
+        String url = mariaDb();
+        TestMariaDb.execute(url, "create procedure add_item() insert into item select id from archive.item");
+        Undo.in(url, null, null).installAll();
+        assertNoRisk(builder -> builder.url(url).mode(Mode.UNDO));
+
+        TestMariaDb.execute(url, "create procedure archive_items() insert into archive.item select id from item");
+        assertRisk(RiskKind.UNCAPTURED_ROUTINE, "archive_items writes to archive", builder -> builder.url(url)
+                .mode(Mode.UNDO));
+    }
+
+    @Test
+    void anUndoLogOfAnEarlierRelease() throws Exception {
+        String url = mariaDb();
+        Undo.in(url, null, null).installAll();
+        TestMariaDb.execute(url, "drop procedure nemcon_record_intent");
+        assertRisk(RiskKind.OUTDATED_TABLES, "nemcon undo install", builder -> builder.url(url)
+                .mode(Mode.UNDO));
+    }
+
+    /** A proxy that speaks MySQL's protocol greets with its own connection id, which follows the server's version. */
+    @Test
+    void mySqlBehindAProxy() throws Exception {
+        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
+        FaultProxy proxy = keep(FaultProxy.start(TestMySql.port()));
+        UnaryOperator<NemconDataSourceBuilder> proxied =
+                builder -> setUp.apply(builder).url(TestMySql.url(DATABASE, proxy.port()));
+        assertNoRisk(proxied);
+
+        proxy.toClient().flipAfter(5 + TestMySql.selectValue("select version()").length() + 2);
+        assertRefused(RiskKind.DATABASE_PROXY, "a proxy sits between", proxied);
+    }
+}
