@@ -53,7 +53,7 @@ class CorrectDatabasesIT {
         }
         database.installModeSchema();
         login = combination.createLogin(database);
-        url = database.url() + (combination == DatabaseAndMode.H2_LOCAL ? ";WRITE_DELAY=0" : "");
+        url = login.url() + (combination == DatabaseAndMode.H2_LOCAL ? ";WRITE_DELAY=0" : "");
     }
 
     @AfterEach
