@@ -93,7 +93,8 @@ final class NewCredential {
         String folder = setup.kubernetes() ? KubernetesObjects.MOUNT : "";
         return Quoting.property("nemcon.group", setup.addresses())
                 + Quoting.property("nemcon.trust", folder + NodeFolder.TRUST)
-                + Quoting.property("nemcon.secret-file", folder + name + ".secret");
+                + Quoting.property("nemcon.secret-file", folder + name + ".secret")
+                + Quoting.property("nemcon.risks", "refuse");
     }
 
     /** Its paths are relative, so the folder can be used as {@code ~/.config/nemcon} on any machine. */

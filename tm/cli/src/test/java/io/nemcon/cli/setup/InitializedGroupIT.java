@@ -8,6 +8,7 @@ import io.nemcon.cli.server.ServedNode;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.config.NodeConfig;
@@ -100,8 +101,10 @@ class InitializedGroupIT {
         Map<String, String> spring = TextFile.properties(folder.resolve("application.properties"), repeated -> {});
         String reference = Files.readString(Path.of("../../docs/reference.md")); // generated from the starter
         assertThat(spring.keySet()).allMatch(key -> reference.contains("| `" + key + "` |"));
+        assertThat(spring).containsEntry("nemcon.risks", "refuse");
 
         try (Nemcon nemcon = Nemcon.open(NemconConfig.group(spring.get("nemcon.group"))
+                .risks(RiskPolicy.REFUSE)
                 .trust(folder.resolve(spring.get("nemcon.trust")))
                 .secretFile(folder.resolve(spring.get("nemcon.secret-file"))))) {
             DistributedLock lock = nemcon.locks().lock("app/report");
