@@ -12,10 +12,12 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.failover.CounterSteps;
 import io.nemcon.xa.handle.WatchedConnections;
+import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.ConnectionPool;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.timeouts.ServerTimeouts;
 import java.io.PrintWriter;
@@ -55,6 +57,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private final Intactness intactness;
     private final ServerTimeouts timeouts;
     private final boolean transactionRequired;
+    private final StatementChecks statements;
     private final WatchedConnections watched;
 
     private final Enlister.BranchFactory branches = new Enlister.BranchFactory() {
@@ -89,7 +92,10 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         this.intactness = intactness;
         this.timeouts = timeouts;
         this.transactionRequired = transactionRequired;
-        this.watched = new WatchedConnections(name, enlister, pool instanceof ApplicationPool ? pool.dataSource() : null);
+        this.statements = new StatementChecks(
+                database instanceof LocalDatabase ? access.settings().withMode(Mode.LOCAL) : access.settings());
+        this.watched = new WatchedConnections(
+                name, enlister, pool instanceof ApplicationPool ? pool.dataSource() : null, statements::schemaChanged);
     }
 
     /**
@@ -169,6 +175,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                 timeouts.set(borrowed, context.millisLeft());
                 WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
                 admission.observe(branch, id, borrowed.connection());
+                statements.apply(branch, context, borrowed.connection());
                 return branch;
             } catch (SQLException e) {
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {

@@ -104,6 +104,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 inMemory,
                 risks);
         HandedTask.addWriteChecks(risks, threadTransactions::current);
+        risks.writes().add(new ForeignTransactions(risks));
+        risks.writes().add(new UnguardedWrites(threadLocks, risks));
         this.joinedTransactions = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(environment, joinedTransactions, closeTimeout);
         this.lockWaitReporter = new WaitReporter(environment, this::forEachOpenTransaction);

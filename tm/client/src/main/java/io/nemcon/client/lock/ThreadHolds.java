@@ -32,6 +32,9 @@ public final class ThreadHolds {
 
         int count = 1;
 
+        /** Whether the holder has read the fencing token or the lock's validity, to protect its writes by that. */
+        boolean holderChecks;
+
         Hold(Grant grant) {
             this(grant, false);
         }
@@ -241,6 +244,24 @@ public final class ThreadHolds {
         if (holds != null) {
             holds.values().forEach(hold -> kept.keep(transaction, hold.grant));
         }
+    }
+
+    /**
+     * Describes a lock of the calling thread for which it has taken no precaution against writing after its loss: it has
+     * not read the fencing token or the validity, and the lock has no delay. A job's timed lock does not count. Cheap.
+     *
+     * @return null if there is none
+     */
+    public @Nullable String lockWithoutPrecautions() {
+        Map<List<LockWant>, Hold> holds = own.get();
+        if (holds != null) {
+            for (Hold hold : holds.values()) {
+                if (!hold.timed && !hold.holderChecks && hold.claim.acquire().delayMs() == 0) {
+                    return Claiming.names(hold.claim.acquire().wants());
+                }
+            }
+        }
+        return null;
     }
 
     /** Locks that the calling thread holds. */

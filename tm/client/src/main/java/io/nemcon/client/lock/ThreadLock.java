@@ -137,13 +137,19 @@ final class ThreadLock implements DistributedLock {
 
     @Override
     public long token() {
-        return own().claim.token();
+        Hold hold = own();
+        hold.holderChecks = true;
+        return hold.claim.token();
     }
 
     @Override
     public boolean isValid(Duration atLeast) {
         Hold hold = holds.find(wants);
-        return hold != null && hold.claim.leftNanos(claiming.nanoTime()) >= Math.max(1, atLeast.toNanos());
+        if (hold == null) {
+            return false;
+        }
+        hold.holderChecks = true;
+        return hold.claim.leftNanos(claiming.nanoTime()) >= Math.max(1, atLeast.toNanos());
     }
 
     @Override

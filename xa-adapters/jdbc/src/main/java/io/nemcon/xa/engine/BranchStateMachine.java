@@ -476,7 +476,7 @@ public class BranchStateMachine implements Branch {
         }
         return writeRefusal != null && transaction.work().mayHaveWritten()
                 ? Optional.of(writeRefusal)
-                : transaction.obstacle().or(connection::staleSnapshot);
+                : transaction.obstacle().or(connection::staleSnapshot).or(connection::checkCommit);
     }
 
     private @Nullable SQLException obstacleCause() {

@@ -37,6 +37,11 @@ public interface ConnectionLease {
         return Optional.empty();
     }
 
+    /** Records the risks of committing the work. Returns the message of one that is refused. */
+    default Optional<String> checkCommit() {
+        return Optional.empty();
+    }
+
     /**
      * Gives the connection back to its pool if it is sound, and otherwise discards it.
      *

@@ -27,11 +27,13 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private volatile WorkGate gate;
     private volatile Connection target;
     private final OpenStatements statements = new OpenStatements(this);
+    private final int changesBefore;
     private volatile boolean closed;
 
     EnlistedConnection(WorkGate gate, Connection target) {
         this.gate = gate;
         this.target = target;
+        this.changesBefore = gate.changes();
     }
 
     WorkGate gate() {
@@ -100,20 +102,20 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     public void setAutoCommit(boolean autoCommit) throws SQLException {
         requireUsable();
         if (autoCommit) {
-            throw refused(
+            throw refusedCommit(
                     "setAutoCommit(true)",
                     "it is part of a transaction; end the transaction with UserTransaction.commit()" + NOT_ONES_OWN);
         }
     }
 
     /**
-     * Always refused, with no other effect: the work is committed with the transaction, if that is. A caller that takes
+     * Always refused: the work is committed with the transaction, if that is. A caller that takes
      * the refusal for a failure calls {@link #rollback()} next, as frameworks do.
      */
     @Override
     public void commit() throws SQLException {
         requireUsable();
-        throw refused(
+        throw refusedCommit(
                 "commit()",
                 "call UserTransaction.commit(), which commits every resource of the transaction" + NOT_ONES_OWN);
     }
@@ -153,6 +155,14 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
                             + " @Transactional(readOnly = true) with Spring",
                     ACTIVE_TRANSACTION);
         }
+    }
+
+    /** A caller that has written nothing cannot take work for undone that commits later. */
+    private SQLException refusedCommit(String call, String instead) {
+        if (gate.changes() != changesBefore) {
+            gate.onRefusedCommit(call);
+        }
+        return refused(call, instead);
     }
 
     private static SQLException refused(String call, String instead) {

@@ -12,6 +12,8 @@ final class RowChanges {
         "insert", "update", "delete", "merge", "replace", "upsert", "truncate", "load"
     };
 
+    private static final String[] DEFINING = {"create", "alter", "drop", "rename"};
+
     private static final String[] CALLING = {"call", "exec", "execute"};
 
     /** First words of statements that change rows only if something inside them does. */
@@ -37,6 +39,11 @@ final class RowChanges {
     /** Whether one of the statements in this text changes rows. */
     static boolean in(String sql) {
         return beginsWith(sql, SqlScript.startOf(sql, 0), CHANGING) || ANALYZED.get(sql);
+    }
+
+    /** Whether the text begins with a statement that changes the schema instead. */
+    static boolean isDefinition(String sql) {
+        return beginsWith(sql, SqlScript.startOf(sql, 0), DEFINING);
     }
 
     private static boolean analyze(String sql) {

@@ -6,6 +6,7 @@ import io.nemcon.core.id.ResourceName;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchedConnections {
 
-    private final String resource;
-    private final Enlister enlister;
+    private final Check check;
     private volatile boolean wraps;
 
     /**
@@ -25,11 +25,14 @@ public final class WatchedConnections {
      * HikariCP pool are therefore left as they are, until {@link #evictionsAreUnwrapped} is called.
      *
      * @param applicationPool the application's pool that the connections come from; otherwise null
+     * @param schemaChanges gets each statement that has changed the schema
      */
     public WatchedConnections(
-            ResourceName resource, Enlister enlister, @Nullable DataSource applicationPool) {
-        this.resource = resource.value();
-        this.enlister = enlister;
+            ResourceName resource,
+            Enlister enlister,
+            @Nullable DataSource applicationPool,
+            Consumer<String> schemaChanges) {
+        this.check = new Check(resource.value(), enlister, schemaChanges);
         this.wraps = !(applicationPool instanceof HikariDataSource);
     }
 
@@ -40,7 +43,7 @@ public final class WatchedConnections {
 
     /** Returns the connection for the application. */
     public Connection watch(Connection connection) {
-        return wraps ? watch(connection, resource, enlister) : connection;
+        return wraps ? WatchedObject.connection(connection, check) : connection;
     }
 
     /**
@@ -49,7 +52,7 @@ public final class WatchedConnections {
      * @param resource the subject of the risks
      */
     public static Connection watch(Connection connection, String resource, Enlister enlister) {
-        return WatchedObject.connection(connection, () -> enlister.beforeUnenlistedWrite(resource));
+        return WatchedObject.connection(connection, new Check(resource, enlister, sql -> {}));
     }
 
     /** Returns the connection behind a wrapper, as its pool knows it; any other connection as it is. */
@@ -61,8 +64,11 @@ public final class WatchedConnections {
                 : connection;
     }
 
-    /** Runs before a write, and throws to refuse it. */
-    interface Check {
-        void beforeWrite() throws SQLException;
+    /** What is told of a connection's statements. */
+    record Check(String resource, Enlister enlister, Consumer<String> schemaChanges) {
+
+        void beforeWrite() throws SQLException {
+            enlister.beforeUnenlistedWrite(resource);
+        }
     }
 }

@@ -41,6 +41,9 @@ final class WatchedObject implements InvocationHandler {
     private boolean batchedChange;
     private boolean updatable;
 
+    /** The statement's latest text, if that changes the schema. */
+    private @Nullable String definition;
+
     private WatchedObject(Object target, Check check, @Nullable Object parent) {
         this.target = target;
         this.check = check;
@@ -61,11 +64,12 @@ final class WatchedObject implements InvocationHandler {
         switch (method.getName()) {
             case "equals" -> {
                 return proxy == first
-                        || target.equals(first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
+                        || target.equals(
+                                first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
             }
             case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
-                checkIf(first instanceof String sql ? RowChanges.in(sql) : preparedChange);
-            case "addBatch" -> batchedChange |= first instanceof String sql ? RowChanges.in(sql) : preparedChange;
+                checkIf(first instanceof String sql ? note(sql) : preparedChange);
+            case "addBatch" -> batchedChange |= first instanceof String sql ? note(sql) : preparedChange;
             case "clearBatch" -> batchedChange = false;
             case "executeBatch", "executeLargeBatch" -> {
                 checkIf(batchedChange);
@@ -78,7 +82,16 @@ final class WatchedObject implements InvocationHandler {
             default -> {}
         }
         Object result = forward(method, args);
+        if (definition != null && method.getName().startsWith("execute")) {
+            check.schemaChanges().accept(definition);
+        }
         return result == null || !method.getReturnType().isInterface() ? result : watched(proxy, method, args, result);
+    }
+
+    /** Returns whether the text changes rows. */
+    private boolean note(String sql) {
+        definition = RowChanges.isDefinition(sql) ? sql : null;
+        return RowChanges.in(sql);
     }
 
     private void checkIf(boolean changesRows) throws SQLException {
@@ -117,7 +130,7 @@ final class WatchedObject implements InvocationHandler {
         }
         WatchedObject child = new WatchedObject(result, check, proxy);
         if (isStatement && args != null) {
-            child.preparedChange = args[0] instanceof String sql && RowChanges.in(sql);
+            child.preparedChange = args[0] instanceof String sql && child.note(sql);
             int concurrency = args[0] instanceof String ? 2 : 1;
             child.updatable = args.length > concurrency
                     && args[concurrency] instanceof Integer given

@@ -4,6 +4,8 @@ import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
 import java.sql.Connection;
@@ -78,6 +80,16 @@ public final class WorkGate {
     /** An isolation level that the branch is known to have at least. */
     private volatile int verifiedIsolation = BranchSettings.DEFAULT_ISOLATION;
 
+    /** This and the next one are set before another thread knows the branch. */
+    private @Nullable StatementRisks risks;
+
+    private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
+
+    private final AtomicInteger changes = new AtomicInteger();
+
+    /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
+    private volatile @Nullable String refusedCommit;
+
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
     }
@@ -96,6 +108,40 @@ public final class WorkGate {
         this.listener = listener;
         this.place = new SessionPlace(connection);
         this.session = new SessionGuard(listener);
+    }
+
+    /** Has the statements checked for risks. Call it before {@link #newHandle}. */
+    public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks) {
+        risks = ofBranch;
+        catalog = checks;
+    }
+
+    /** See {@link CatalogChecks.OfBranch#afterEnd}. */
+    public void afterEnd() throws SQLException {
+        catalog.afterEnd();
+    }
+
+    /** How many statements that change rows have passed. */
+    int changes() {
+        return changes.get();
+    }
+
+    void onRefusedCommit(String call) {
+        refusedCommit = call;
+    }
+
+    /** Records the risks of committing this work. Returns the message of one that is refused. */
+    public Optional<String> checkCommit() {
+        String call = refusedCommit;
+        if (call == null || risks == null) {
+            return Optional.empty();
+        }
+        Risk risk = risks.registry()
+                .report(
+                        RiskKind.LIBRARY_COMMIT,
+                        risks.resource(),
+                        "A transaction commits although " + call + " was refused on a connection that had written");
+        return risk.status() == Risk.Status.REFUSED ? Optional.of(risk.message()) : Optional.empty();
     }
 
     /** Returns a new handle on the connection. */
@@ -430,6 +476,9 @@ public final class WorkGate {
         } catch (SQLException e) {
             throw failed(text, e);
         }
+        if (!text.onlyReads() && RowChanges.isDefinition(text.sql())) {
+            catalog.schemaChanged(text.sql());
+        }
         String ended = listener.endedBy(text);
         if (ended != null) {
             throw ended(ended, null);
@@ -441,6 +490,9 @@ public final class WorkGate {
     void beforeChange(SqlText text) throws SQLException {
         if (!text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()))) {
             context.beforeChange();
+            catalog.beforeChange(text.sql());
+            listener.beforeChange(text);
+            changes.incrementAndGet();
         }
     }
 

@@ -45,7 +45,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     private final WatchedLocalWork work;
     private final SharedConnection other;
     private final LastResourceDecision decision;
-    private final UncheckedCommits unchecked;
 
     /** Null if the server's side of the connection is not known. */
     private final @Nullable Session session;
@@ -67,9 +66,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             WatchedLocalWork work,
             SharedConnection other,
             LastResourceDecision decision,
-            UncheckedCommits unchecked,
             @Nullable Session session) {
-        this.unchecked = unchecked;
         this.session = session;
 
         this.id = id;
@@ -118,7 +115,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void beforeOnePhaseCommit() throws SQLException {
         gate.requireSession();
-        work.uncheckedError().ifPresent(unchecked::report);
+        work.checkCommitAfterError();
     }
 
     @Override

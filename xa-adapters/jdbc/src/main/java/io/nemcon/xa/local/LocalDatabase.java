@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.DecisionCheck;
@@ -15,6 +16,7 @@ import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.local.ServerSessions.Session;
@@ -64,7 +66,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     private final String limits;
     private final Decisions decisions;
-    private final UncheckedCommits unchecked;
+    private final CommittingStatements committing = new CommittingStatements();
 
     private LocalDatabase(
             AdapterSettings settings,
@@ -89,7 +91,6 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         this.connection = connection;
         this.table = table;
         this.rules = rules;
-        this.unchecked = new UncheckedCommits(settings.name());
         this.decisions = new Decisions(settings, table, connection, true);
     }
 
@@ -204,7 +205,12 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         Connection own = borrowed.connection();
         Session session = sessions == null ? null : sessions.of(own);
         WatchedLocalWork work = new WatchedLocalWork(
-                own, rules, new ImplicitCommits(() -> settings.isOnlyResource() && context.isOnlyParticipant()));
+                own,
+                rules,
+                new ImplicitCommits(() -> settings.isOnlyResource() && context.isOnlyParticipant()),
+                committing,
+                new StatementRisks(
+                        RiskRegistry.of(settings.risks()), settings.name().value(), context));
         WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
         return new TwoPhaseBranch(
                         id,
@@ -219,7 +225,6 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                                 work,
                                 this.connection,
                                 decisions.newDecision(id.gtrid()),
-                                unchecked,
                                 session))
                 .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
     }

@@ -2,7 +2,9 @@ package io.nemcon.xa.local;
 
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
+import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -44,6 +46,11 @@ public interface LocalDialect {
     /** Returns null unless the database takes a snapshot only at the first read without a row lock. */
     default @Nullable SnapshotMarkers snapshotMarkers(SharedConnection connection) {
         return null;
+    }
+
+    /** Returns the checks for one data source, in any mode. Sends nothing. */
+    default CatalogChecks catalogChecks(AdapterSettings settings) {
+        return CatalogChecks.NONE;
     }
 
     static LocalDialect of(Connection connection) throws SQLException {

@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class TransactionMarker {
     private final Connection connection;
     private final CommitRules rules;
     private final TransactionWatch watch;
+    private final Consumer<String> onCommitted;
 
     private volatile boolean wanted;
     private volatile boolean isSet;
@@ -61,7 +64,9 @@ final class TransactionMarker {
     private volatile @Nullable String failedCheck;
     private volatile boolean missing;
 
-    TransactionMarker(Connection connection, CommitRules rules, TransactionWatch watch) {
+    /** @param onCommitted gets a statement that has committed, after which the transaction goes on */
+    TransactionMarker(Connection connection, CommitRules rules, TransactionWatch watch, Consumer<String> onCommitted) {
+        this.onCommitted = onCommitted;
         this.watch = watch;
         this.connection = connection;
         this.rules = rules;
@@ -185,6 +190,7 @@ final class TransactionMarker {
                 failed(false);
             } else if (wasCommitted(e)) {
                 committedBy = describeSuspect();
+                onCommitted.accept(Objects.requireNonNull(suspect));
                 isSet = false;
                 return;
             }

@@ -1,7 +1,9 @@
 package io.nemcon.xa.local;
 
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.local.TransactionWatch.Effect;
 import io.nemcon.xa.spi.DriverCalls;
@@ -26,6 +28,11 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     private final TransactionMarker marker;
     private final TransactionWatch watch;
     private final ImplicitCommits implicitCommits;
+    private final CommittingStatements committing;
+    private final StatementRisks risks;
+
+    /** Whether a statement has changed rows, which an implicit commit would make final. */
+    private volatile boolean hasChanges;
 
     /** What the watch has said about an end of the transaction. */
     private volatile @Nullable String ended;
@@ -36,11 +43,19 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     /** Whether a savepoint was set after that error, so that a rollback to a savepoint proves nothing. */
     private volatile boolean hasLaterSavepoint;
 
-    WatchedLocalWork(Connection connection, CommitRules rules, ImplicitCommits implicitCommits) throws SQLException {
+    WatchedLocalWork(
+            Connection connection,
+            CommitRules rules,
+            ImplicitCommits implicitCommits,
+            CommittingStatements committing,
+            StatementRisks risks)
+            throws SQLException {
+        this.committing = committing;
+        this.risks = risks;
         this.rules = rules;
         this.implicitCommits = implicitCommits;
         this.watch = rules.watch(connection);
-        this.marker = new TransactionMarker(connection, rules, watch);
+        this.marker = new TransactionMarker(connection, rules, watch, sql -> committing.onCommitted(sql, risks));
     }
 
     CommitRules rules() {
@@ -70,6 +85,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     public void requireAllowed(String firstWord, String sql) throws SQLException {
         if (rules.changesSchemaAndCommits(firstWord, sql)
                 && implicitCommits.allow(firstWord.toUpperCase(Locale.ROOT))) {
+            checkImplicitCommit(firstWord);
             marker.forget();
             return;
         }
@@ -78,6 +94,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
             throw LocalWork.refusal(command);
         }
         watch.requireAllowed(firstWord, sql);
+        committing.beforeStatement(sql, risks);
         if (!implicitCommits.any()) {
             marker.accept(firstWord, sql);
         }
@@ -86,8 +103,32 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
     }
 
+    private void checkImplicitCommit(String firstWord) throws SQLException {
+        if (hasChanges) {
+            risks.check(
+                    RiskKind.IMPLICIT_COMMIT,
+                    risks.resource(),
+                    firstWord.toUpperCase(Locale.ROOT) + " commits the earlier writes of its transaction");
+        }
+    }
+
+    /** TRUNCATE leaves nothing uncommitted where it commits. */
+    @Override
+    public void beforeChange(SqlText text) {
+        if (!hasChanges && !isAllowedCommit(text)) {
+            hasChanges = true;
+        }
+    }
+
+    private boolean isAllowedCommit(SqlText text) {
+        return implicitCommits.any() && rules.changesSchemaAndCommits(text.firstWord(), text.sql());
+    }
+
     @Override
     public void starting(SqlText text) throws SQLException {
+        if (isAllowedCommit(text)) { // It may have been prepared before the writes.
+            checkImplicitCommit(text.firstWord());
+        }
         work.starting(text);
         if (!implicitCommits.any()) {
             marker.starting(text);
@@ -165,6 +206,22 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     /** Returns the first error that the work is not proven to have survived. */
     Optional<SQLException> uncheckedError() {
         return Optional.ofNullable(unproven);
+    }
+
+    /**
+     * Records the risk of a one-phase commit after an {@link #uncheckedError}. The error's message is left out, because
+     * it may quote the application's data.
+     */
+    void checkCommitAfterError() throws SQLException {
+        SQLException error = unproven;
+        if (error != null) {
+            risks.check(
+                    RiskKind.UNCHECKED_ERROR,
+                    risks.resource(),
+                    "The application has caught an error (SQLState " + error.getSQLState() + ", code "
+                            + error.getErrorCode() + "). To go on after such an error, call Connection.setSavepoint()"
+                            + " before the statement and rollback(savepoint) after it");
+        }
     }
 
     /** Returns why the commit of this work must not decide for other databases, if it must not. */

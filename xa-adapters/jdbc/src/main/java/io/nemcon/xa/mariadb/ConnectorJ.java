@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb;
 
+import com.mysql.cj.NativeSession;
 import com.mysql.cj.jdbc.JdbcConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +30,15 @@ final class ConnectorJ {
                         .getPropertySet()
                         .getBooleanProperty("allowMultiQueries")
                         .getValue();
+    }
+
+    /** Whether the server's latest reply has announced warnings. It is false for any other driver. */
+    static boolean hasWarnings(Connection own) {
+        return ACCESSIBLE
+                && own instanceof JdbcConnection connection
+                && connection.getSession() instanceof NativeSession session
+                && session.getProtocol() != null
+                && session.getProtocol().getWarningCount() > 0;
     }
 
     /** Whether the driver refuses updates itself. The connection has to be one of Connector/J. */

@@ -52,6 +52,18 @@ final class DriverSession {
         }
     }
 
+    /** Whether this is a connection of MariaDB's driver, in a release that Nemcon knows. */
+    static boolean isOfMariaDbDriver(Connection own) {
+        return HAS_MARIADB_DRIVER && own instanceof org.mariadb.jdbc.Connection;
+    }
+
+    /** Whether the server's latest reply has announced warnings. False if the driver is unknown. Sends nothing. */
+    static boolean hasWarnings(Connection own) {
+        return isOfMariaDbDriver(own)
+                ? ((org.mariadb.jdbc.Connection) own).getContext().getWarning() > 0
+                : ConnectorJ.hasWarnings(own);
+    }
+
     /** Throws if the driver has closed the session or replaced it. */
     Status requireSame() throws SQLException {
         Status now = statusOf(connection);

@@ -5,6 +5,7 @@ import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
+import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -131,6 +132,11 @@ public final class MariaDbAdapter
     @Override
     public CommitRules commitRules(Connection connection) throws SQLException {
         return new InnoDbCommitRules(connection);
+    }
+
+    @Override
+    public CatalogChecks catalogChecks(AdapterSettings settings) {
+        return new InnoDbCatalogChecks(settings);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
+import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
@@ -218,6 +219,11 @@ public final class MySqlAdapter
     @Override
     public CommitRules commitRules(Connection connection) throws SQLException {
         return shared.commitRules(connection);
+    }
+
+    @Override
+    public CatalogChecks catalogChecks(AdapterSettings settings) {
+        return shared.catalogChecks(settings);
     }
 
     @Override

@@ -79,6 +79,11 @@ final class BranchConnection implements ConnectionLease {
     }
 
     @Override
+    public Optional<String> checkCommit() {
+        return gate.checkCommit();
+    }
+
+    @Override
     public void stopWork() throws SQLException {
         if (gate.isIdle()) {
             return;
@@ -116,6 +121,7 @@ final class BranchConnection implements ConnectionLease {
             return;
         }
         try {
+            gate.afterEnd();
             database.reset();
             gate.putSessionBack();
             borrowed.giveBack();

@@ -6,6 +6,8 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.engine.BranchStateMachine;
+import io.nemcon.xa.handle.CatalogChecks;
+import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -69,6 +71,11 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         serverConnection = known;
         behindPooler = pooled;
         return this;
+    }
+
+    /** See {@link WorkGate#checkStatements}. */
+    public void checkStatements(StatementRisks risks, CatalogChecks.OfBranch checks) {
+        gate.checkStatements(risks, checks);
     }
 
     /** Sets what is called from {@link #committedOnOwnConnection}. A decision row is kept until its result completes. */

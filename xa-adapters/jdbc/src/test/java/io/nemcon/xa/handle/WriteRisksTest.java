@@ -2,6 +2,8 @@ package io.nemcon.xa.handle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
@@ -9,20 +11,29 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.client.lock.TimedLock;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.Hashtable;
 import java.util.List;
+import javax.naming.Context;
+import javax.naming.NamingException;
+import javax.naming.spi.InitialContextFactory;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.AfterEach;
@@ -137,6 +148,106 @@ class WriteRisksTest {
 
         assertThat(source.unwrap(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
                 .isZero();
+    }
+
+    @Test
+    void aWriteUnderALockNeedsATransactionOrTheFencingToken() throws Exception {
+        start(RiskPolicy.REFUSE);
+        DistributedLock lock = nemcon.locks().lock("stock");
+        lock.lock();
+        transactions.begin();
+        execute("delete from item");
+        transactions.commit();
+        assertThat(risks()).isEmpty();
+
+        assertRefused(() -> execute(INSERT));
+        assertThat(rows()).isZero();
+        assertThat(risks()).containsExactly(RiskKind.UNGUARDED_WRITE.id() + ":shop");
+
+        execute("insert into item values (" + lock.token() + ")");
+        lock.unlock();
+        assertThat(rows()).isOne();
+    }
+
+    @Test
+    void aJobsTimedLockAllowsWritesWithoutATransaction() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (TimedLock job = nemcon.locks().tryLockFor("job", Duration.ZERO, Duration.ofMinutes(1))) {
+            assertThat(job).isNotNull();
+            execute(INSERT);
+        }
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aSwallowedRefusalOfACommitPreventsTheTransactionsCommit() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        writeAndTryToCommit();
+
+        assertThatThrownBy(transactions::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining(RiskKind.LIBRARY_COMMIT.id());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void aRefusedCommitIsARiskOnlyIfItsWorkCommitsLater() throws Exception {
+        start(RiskPolicy.WARN);
+        transactions.begin();
+        writeAndTryToCommit();
+        transactions.rollback();
+        transactions.begin();
+        execute("delete from item");
+        try (Connection reader = source.getConnection()) {
+            assertThatThrownBy(() -> reader.setAutoCommit(true)).isInstanceOf(SQLException.class);
+        }
+        transactions.commit();
+        assertThat(risks()).isEmpty();
+
+        transactions.begin();
+        writeAndTryToCommit();
+        transactions.commit();
+        assertThat(risks()).containsExactly("library-commit:shop");
+        assertThat(rows()).isOne();
+    }
+
+    private void writeAndTryToCommit() throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            connection.createStatement().execute(INSERT);
+            assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
+        }
+    }
+
+    @Test
+    void aWriteInAContainersTransactionIsRefused() throws Exception {
+        start(RiskPolicy.REFUSE);
+        when(Container.REGISTRY.getTransactionStatus()).thenReturn(Status.STATUS_NO_TRANSACTION);
+        System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Container.class.getName());
+        try {
+            execute("delete from item");
+        } finally {
+            System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+        }
+        assertThat(risks()).isEmpty();
+
+        when(Container.REGISTRY.getTransactionStatus()).thenReturn(Status.STATUS_ACTIVE);
+        assertRefused(() -> execute(INSERT));
+        assertThat(rows()).isZero();
+        assertThat(risks()).containsExactly(RiskKind.FOREIGN_TRANSACTION.id() + ":shop");
+    }
+
+    /** The naming service of an application server. */
+    public static final class Container implements InitialContextFactory {
+
+        static final TransactionSynchronizationRegistry REGISTRY = mock(TransactionSynchronizationRegistry.class);
+
+        @Override
+        public Context getInitialContext(Hashtable<?, ?> environment) throws NamingException {
+            Context names = mock(Context.class);
+            when(names.lookup("java:comp/TransactionSynchronizationRegistry")).thenReturn(REGISTRY);
+            return names;
+        }
     }
 
     private WriteChecks.Scope suspect() {

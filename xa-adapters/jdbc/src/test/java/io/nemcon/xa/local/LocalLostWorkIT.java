@@ -16,6 +16,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
@@ -158,7 +159,7 @@ class LocalLostWorkIT {
 
         @Test
         void aCommitAfterAnErrorWhoseEffectIsUnknownIsReportedOnce() throws SQLException {
-            Logger logger = (Logger) LoggerFactory.getLogger(UncheckedCommits.class);
+            Logger logger = (Logger) LoggerFactory.getLogger("io.nemcon.client.risk.Risks");
             ListAppender<ILoggingEvent> warnings = new ListAppender<>();
             warnings.start();
             logger.setLevel(Level.WARN);
@@ -174,7 +175,10 @@ class LocalLostWorkIT {
                 logger.setLevel(null);
             }
 
-            assertThat(warnings.list).singleElement().asString().contains("WARN", "setSavepoint()");
+            assertThat(warnings.list)
+                    .singleElement()
+                    .asString()
+                    .contains("WARN", RiskKind.UNCHECKED_ERROR.id(), "setSavepoint()");
         }
 
         @Test

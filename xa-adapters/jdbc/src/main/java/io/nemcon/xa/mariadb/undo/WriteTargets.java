@@ -25,7 +25,10 @@ public final class WriteTargets {
             + "|(`(?:[^`]++|``)*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w$\\x{80}-\\x{10ffff}]++|\\S)");
 
     private static final Set<String> MODIFIERS =
-            Set.of("low_priority", "high_priority", "delayed", "quick", "ignore", "into", "table", "history");
+            Set.of("low_priority", "high_priority", "delayed", "ignore", "into", "table");
+
+    /** These words are not reserved, so that they name a table anywhere but directly after DELETE. */
+    private static final Set<String> MODIFIERS_OF_DELETE = Set.of("quick", "history");
     /** Words after which INSERT, UPDATE or DELETE begins no statement. */
     private static final Set<String> NO_STATEMENT_AFTER = Set.of(".", "on", "for", "key", "or");
 
@@ -89,7 +92,9 @@ public final class WriteTargets {
 
     private int afterModifiers(int keyword) {
         int at = keyword + 1;
-        while (MODIFIERS.contains(word(at)) && !word(at + 1).equals(".")) {
+        boolean deletes = word(keyword).equals("delete");
+        while ((MODIFIERS.contains(word(at)) || (deletes && MODIFIERS_OF_DELETE.contains(word(at))))
+                && !word(at + 1).equals(".")) {
             at++;
         }
         return at;

@@ -52,4 +52,10 @@ class WriteTargetsTest {
         assertThat(WriteTargets.of("update entry, shop.item set price = 1", "audit"))
                 .containsExactly(new WriteTargets.Target("audit", "entry"), new WriteTargets.Target("shop", "item"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"insert into history values (1)", "update history set id = 2", "delete from history"})
+    void aTableMayHaveTheNameOfAModifierOfDelete(String sql) {
+        assertThat(WriteTargets.of(sql, "shop")).containsExactly(new WriteTargets.Target("shop", "history"));
+    }
 }

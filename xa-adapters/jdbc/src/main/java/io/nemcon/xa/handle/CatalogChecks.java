@@ -1,0 +1,31 @@
+package io.nemcon.xa.handle;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Finds the risks of a data source's statements that only its database's catalog shows. Thread-safe. */
+public interface CatalogChecks {
+
+    /** The checks of one branch. The defaults check nothing. */
+    interface OfBranch {
+
+        OfBranch NONE = new OfBranch() {};
+
+        /** Called before a statement that changes rows, and throws to refuse it. */
+        default void beforeChange(String sql) throws SQLException {}
+
+        /** Called after a statement that has changed the schema. */
+        default void schemaChanged(String sql) {}
+
+        /** Called directly after the branch has ended, if its connection still works. Usually sends nothing. */
+        default void afterEnd() throws SQLException {}
+    }
+
+    CatalogChecks NONE = (connection, risks) -> OfBranch.NONE;
+
+    /** Sends nothing. */
+    OfBranch ofBranch(Connection connection, StatementRisks risks) throws SQLException;
+
+    /** Called after a statement outside of transactions that has changed the schema. */
+    default void schemaChanged(String sql) {}
+}

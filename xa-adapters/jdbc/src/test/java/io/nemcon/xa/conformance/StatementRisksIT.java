@@ -1,0 +1,276 @@
+package io.nemcon.xa.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.TransactionManager;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Statements whose work a rollback does not undo in MySQL and MariaDB. */
+@ParameterizedClass
+@EnumSource(value = DatabaseAndMode.class, mode = EnumSource.Mode.MATCH_ALL, names = "(MYSQL|MARIADB)_.*")
+class StatementRisksIT {
+
+    private static final Set<RiskKind> TESTED =
+            Set.of(RiskKind.NON_TRANSACTIONAL_TABLE, RiskKind.IMPLICIT_COMMIT, RiskKind.UNCHECKED_ERROR);
+
+    private static final String WRITE = "insert into item values (1)";
+    private static final String WRITE_HISTORY = "insert into history values (1)";
+
+    @Parameter
+    private DatabaseAndMode combination;
+
+    private ConformanceDatabase database;
+    private Nemcon nemcon;
+    private TransactionManager transactions;
+    private NemconDataSource source;
+
+    @BeforeEach
+    void createTables(@TempDir Path folder) throws SQLException {
+        database = combination.newDatabase(folder);
+        database.reset();
+        administer("create table item (id int primary key)");
+        database.installModeSchema();
+    }
+
+    private void start(RiskPolicy policy) throws SQLException {
+        List<String> others = Arrays.stream(RiskKind.values())
+                .filter(kind -> !TESTED.contains(kind))
+                .map(RiskKind::id)
+                .toList();
+        nemcon = Nemcon.open(NemconConfig.inMemory().risks(policy).acceptedRisks(others));
+        transactions = nemcon.transactionManager();
+        source = combination
+                .createLogin(database)
+                .configure(NemconDataSource.builder(nemcon, "shop"))
+                .onlyResource(combination.mode() == Mode.LOCAL)
+                .maximumPoolSize(2)
+                .examine(false)
+                .build();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        if (source != null) {
+            if (transactions.getTransaction() != null) {
+                transactions.rollback();
+            }
+            source.close();
+            nemcon.close();
+        }
+        database.reset();
+    }
+
+    @Test
+    void aWriteToATableWithoutTransactionsIsRefusedUntilItIsConverted() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("delete from item");
+        transactions.commit();
+        execute("create table history (id int primary key) engine=MyISAM");
+
+        transactions.begin();
+        execute(WRITE);
+        assertThatThrownBy(() -> execute(WRITE_HISTORY))
+                .hasMessageContainingAll("history", combination.mode() == Mode.UNDO ? "refused" : "MyISAM");
+        assertThat(rows("history")).isZero();
+        if (combination.mode() == Mode.UNDO) {
+            return; // The undo log refuses a new table too, as soon as it has noticed it.
+        }
+        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        assertThat(rows("item")).isZero();
+        assertThat(risks()).containsExactly(RiskKind.NON_TRANSACTIONAL_TABLE.id() + ":shop:history");
+
+        execute("alter table history engine=InnoDB");
+        transactions.begin();
+        execute(WRITE_HISTORY);
+        transactions.commit();
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void suchAWriteIsReportedOnceByDefault() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MEMORY");
+        start(RiskPolicy.WARN);
+        transactions.begin();
+        execute("update item i, history h set h.id = i.id");
+        assertThat(risks()).hasSize(1);
+        execute(WRITE_HISTORY);
+        transactions.rollback();
+
+        assertThat(risks()).containsExactly("non-transactional-table:shop:history");
+        assertThat(rows("history")).isOne();
+    }
+
+    @Test
+    void readsOfSuchATableAndWritesOutsideTransactionsAreNoRisk() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        start(RiskPolicy.REFUSE);
+        execute(WRITE_HISTORY);
+        transactions.begin();
+        execute("insert into item select id from history");
+        execute("update item i join history h on h.id = i.id set i.id = h.id + 1");
+        execute("delete i from item i join history h on h.id = i.id");
+        transactions.rollback();
+
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aTemporaryTableIsNoRisk() throws Exception {
+        assumeLocalMode();
+        administer("create table history (id int primary key) engine=MyISAM");
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("create temporary table scratch (id int) engine=MEMORY");
+        execute("insert into scratch values (1)");
+        execute(WRITE);
+        transactions.rollback();
+
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aWriteThroughAViewIsReportedAtTheRollback() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        administer("create view recent as select * from history");
+        start(RiskPolicy.WARN);
+        transactions.begin();
+        execute("insert into recent values (1)");
+        transactions.rollback();
+
+        assertThat(risks()).containsExactly("non-transactional-table:shop");
+    }
+
+    @Test
+    void aSchemaChangeIsRefusedOnlyAfterAWrite() throws Exception {
+        assumeLocalMode();
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("create table other (id int)");
+        execute("truncate table other");
+        execute("truncate table item");
+        execute(WRITE);
+        assertThat(risks()).isEmpty();
+
+        assertThatThrownBy(() -> execute("drop table other")).hasCauseInstanceOf(RiskRefusedException.class);
+        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        assertThat(rows("item")).isZero();
+        assertThat(risks()).containsExactly(RiskKind.IMPLICIT_COMMIT.id() + ":shop");
+    }
+
+    @Test
+    void onlyAProcedureThatCommitsIsRefused() throws Exception {
+        assumeLocalMode();
+        start(RiskPolicy.REFUSE);
+        execute("create procedure plain() begin select 'commit;' into @a; " + WRITE + "; end");
+        execute("create procedure saves() begin commit; end"); // MySQL shows its text to its definer.
+        transactions.begin();
+        execute("call plain()");
+        assertThat(risks()).isEmpty();
+
+        assertThatThrownBy(() -> execute("call saves()")).hasCauseInstanceOf(RiskRefusedException.class);
+        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        assertThat(rows("item")).isZero();
+    }
+
+    @Test
+    void aHiddenCommitIsCompletedOnceAndThenRefused() throws Exception {
+        assumeLocalMode();
+        administer("create procedure saves() begin commit; end");
+        administer("create procedure hides() begin call saves(); end");
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("call hides()");
+        execute(WRITE);
+        transactions.commit();
+        assertThat(risks()).containsExactly("implicit-commit:shop");
+
+        transactions.begin();
+        execute("delete from item");
+        assertThatThrownBy(() -> execute("call hides()")).hasCauseInstanceOf(RiskRefusedException.class);
+        transactions.rollback();
+        assertThat(rows("item")).isOne();
+    }
+
+    @Test
+    void aCommitAfterAnErrorWhoseEffectIsUnknownIsRefused() throws Exception {
+        assumeLocalMode();
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute(WRITE);
+        try (Connection connection = source.getConnection();
+                Statement batch = connection.createStatement()) {
+            batch.addBatch(WRITE);
+            assertThatThrownBy(batch::executeBatch).isInstanceOf(SQLException.class);
+        }
+
+        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        assertThat(rows("item")).isZero();
+        assertThat(risks()).containsExactly(RiskKind.UNCHECKED_ERROR.id() + ":shop");
+    }
+
+    private void assumeNoUndo() {
+        assumeTrue(combination.mode() != Mode.UNDO, "an undo log cannot be installed beside such a table");
+    }
+
+    private void assumeLocalMode() {
+        assumeTrue(combination.mode() == Mode.LOCAL, "the other modes refuse such statements");
+    }
+
+    private List<String> risks() {
+        return nemcon.risks().list().stream()
+                .filter(Risk::needsAttention)
+                .map(Risk::key)
+                .toList();
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void administer(String sql) throws SQLException {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private int rows(String table) throws SQLException {
+        try (Connection connection = database.connect();
+                ResultSet count = connection.createStatement().executeQuery("select count(*) from " + table)) {
+            count.next();
+            return count.getInt(1);
+        }
+    }
+}
