@@ -10,6 +10,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
+import java.lang.reflect.Field;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +18,13 @@ import org.junit.jupiter.api.Test;
 class NarayanaTransactionTest {
 
     @Test
-    void aWriteInATransactionOfNarayanaIsRefused() throws SQLException {
+    void aWriteInATransactionOfNarayanaIsRefused() throws SQLException, ReflectiveOperationException {
         try (Nemcon nemcon =
                 Nemcon.open(NemconConfig.inMemory().risks(RiskPolicy.REFUSE).acceptedRisks("in-memory-ledger"))) {
             nemcon.enlister().beforeUnenlistedWrite("shop");
             assertThat(nemcon.risks().list()).noneMatch(risk -> risk.kind() == RiskKind.FOREIGN_TRANSACTION);
 
-            ThreadActionData.pushAction(new RunningAction());
+            ThreadActionData.pushAction(runningAction());
             try {
                 assertThatThrownBy(() -> nemcon.enlister().beforeUnenlistedWrite("shop"))
                         .hasMessageContainingAll(RiskKind.FOREIGN_TRANSACTION.id(), "Narayana");
@@ -33,11 +34,12 @@ class NarayanaTransactionTest {
         }
     }
 
-    /** Is never begun, because that would start Narayana's object store and status server. */
-    private static final class RunningAction extends BasicAction {
-
-        RunningAction() {
-            actionStatus = ActionStatus.RUNNING;
-        }
+    /** The action is never begun, because that would start Narayana's object store and status server. */
+    private static BasicAction runningAction() throws ReflectiveOperationException {
+        BasicAction action = new BasicAction();
+        Field status = BasicAction.class.getDeclaredField("actionStatus");
+        status.setAccessible(true);
+        status.setInt(action, ActionStatus.RUNNING);
+        return action;
     }
 }
