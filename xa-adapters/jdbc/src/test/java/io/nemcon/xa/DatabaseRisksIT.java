@@ -350,12 +350,15 @@ class DatabaseRisksIT {
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource orders = keep(orders(nemcon).url(url).build());
         NemconDataSource stock = stock(nemcon);
-        AutoCloseable grant = keep(() -> TestPostgres.execute(url, "grant create on database " + DATABASE + " to current_user"));
+        AutoCloseable grant =
+                keep(() -> TestPostgres.execute(url, "grant create on database " + DATABASE + " to current_user"));
         TestPostgres.execute(url, "revoke create on database " + DATABASE + " from current_user");
         insertInBoth(nemcon, orders, stock, 1);
-        await().atMost(Duration.ofMinutes(1)).until(() -> !nemcon.risks().needingAttention().isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !nemcon.risks().needingAttention().isEmpty());
 
-        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 2)).hasMessageContaining(RiskKind.UNNOTICED_RESTORE.id());
+        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 2))
+                .hasMessageContaining(RiskKind.UNNOTICED_RESTORE.id());
         grant.close();
         await().atMost(Duration.ofMinutes(3)).until(() -> nemcon.risks().list().isEmpty());
         insertInBoth(nemcon, orders, stock, 2);
