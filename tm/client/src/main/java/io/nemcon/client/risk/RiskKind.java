@@ -75,9 +75,9 @@ public enum RiskKind {
             "Begin the transaction with Nemcon's manager."),
     /** {@code library-commit} */
     LIBRARY_COMMIT(
-            "Code has called `commit()` on a connection of a transaction and was refused, so that it may take "
-                    + "work for undone that commits later.",
-            "Let that code join the transaction, or give it a transaction of its own with `REQUIRES_NEW`."),
+            "Code has called `commit()` on a connection of a transaction and has ignored the refusal, so that"
+                    + " it does not know that its work commits later.",
+            "Let that code join the transaction, or call it from a method with the propagation " + "`NOT_SUPPORTED`."),
     /** {@code unguarded-write} */
     UNGUARDED_WRITE(
             "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
@@ -94,7 +94,8 @@ public enum RiskKind {
     IMPLICIT_COMMIT(
             "A statement or stored procedure can commit the database's local transaction early, so that a later "
                     + "rollback leaves the work before it.",
-            "Run such statements outside transactions, or use the mode `xa`, in which the database refuses them."),
+            "Run such statements outside transactions, or use two-phase mode, in which the database refuses "
+                    + "them."),
     /** {@code unchecked-error} */
     UNCHECKED_ERROR(
             "A transaction commits after a statement has failed, and Nemcon cannot check that the database has "
@@ -104,7 +105,7 @@ public enum RiskKind {
     UNCAPTURED_ROUTINE(
             "In undo mode a routine, trigger or view can write to tables that have no undo log, so that those "
                     + "writes survive a rollback.",
-            "Install the undo log for those tables, or use the mode `xa`."),
+            "Install the undo log for those tables, or use two-phase mode."),
     // The ledger and recovery
 
     /** {@code shared-embedded-ledger} */
@@ -193,7 +194,8 @@ public enum RiskKind {
     UNNUMBERED_CALL(
             "A request joins a transaction without a call number, so that a repeated request does its work twice,"
                     + " and a lost reply does not stop the commit.",
-            "Send the call through one of Nemcon's client integrations, or with `Propagation.call`."),
+            "Send the call through one of Nemcon's client integrations or with `Propagation.beginCall`, and "
+                    + "join with all headers of the request."),
     /** {@code ignored-failed-call} */
     IGNORED_FAILED_CALL(
             "A transaction commits although one of its calls of a service has failed, so that the service's half "
@@ -217,16 +219,16 @@ public enum RiskKind {
             "Take the lock for the transaction, with `LockingTransaction.lock` or `@TransactionLock`."),
     /** {@code joined-persistence-context} */
     JOINED_PERSISTENCE_CONTEXT(
-            "A service's entity manager is not flushed in the caller's transaction, so that changes of entities "
-                    + "are lost or commit by themselves.",
-            "Let the persistence unit use JTA and Spring's shared entity manager."),
+            "A service with JPA has not said how entity managers take part in a caller's transaction, so that"
+                    + " changes of entities outside `@Transactional` methods can be lost.",
+            "Set `nemcon.services.persistence-context`."),
     // Messages
 
     /** {@code broker-without-xa} */
     BROKER_WITHOUT_XA(
-            "A JMS connection factory has no XA support, so that its messages are sent even if the transaction "
-                    + "rolls back.",
-            "Use the broker's XA connection factory, or the outbox."),
+            "A transaction uses Kafka, RabbitMQ or a JMS connection factory without XA, so that a message is "
+                    + "sent although the transaction rolls back, or is lost although it commits.",
+            "Send through the outbox, or use the broker's XA connection factory."),
     /** {@code listener-outside-transaction} */
     LISTENER_OUTSIDE_TRANSACTION(
             "A listener receives its messages outside the transaction, so that a failure loses a message or "
@@ -234,9 +236,9 @@ public enum RiskKind {
             "Let the listener container use Nemcon's connection factory and transaction manager."),
     /** {@code consumer-per-transaction} */
     CONSUMER_PER_TRANSACTION(
-            "A topic's consumer is created for each transaction, so that it misses the messages that arrive in "
-                    + "between.",
-            "Use a durable or shared subscription, or keep the consumer open.");
+            "A consumer is created for each transaction, so that it misses a topic's messages in between, or "
+                    + "gets those of a message group out of order.",
+            "Use a durable subscription, or keep the consumer open.");
 
     private final String id;
     private final String consequence;

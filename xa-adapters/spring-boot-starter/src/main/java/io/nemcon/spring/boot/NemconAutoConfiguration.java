@@ -9,6 +9,8 @@ import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
 import io.nemcon.spring.boot.risk.CheckedExceptions;
+import io.nemcon.spring.boot.risk.KafkaProducers;
+import io.nemcon.spring.boot.risk.RabbitTemplates;
 import io.nemcon.spring.boot.risk.TransactionalMethods;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
@@ -279,6 +281,24 @@ public class NemconAutoConfiguration {
         @Bean
         static EnlistedPoolMetadata nemconPoolMetadata() {
             return new EnlistedPoolMetadata();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.kafka.core.KafkaTemplate")
+    static class Kafka {
+        @Bean
+        static KafkaProducers nemconKafkaProducers(BeanFactory beans) {
+            return new KafkaProducers(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.amqp.rabbit.core.RabbitTemplate")
+    static class Rabbit {
+        @Bean
+        static RabbitTemplates nemconRabbitTemplates(BeanFactory beans) {
+            return new RabbitTemplates(beans);
         }
     }
 

@@ -8,6 +8,7 @@ import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import java.lang.reflect.Modifier;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
@@ -58,6 +59,9 @@ final class WatchedTemplates implements BeanPostProcessor, Ordered {
 
     private ConnectionFactory watched(ConnectionFactory connections, String template) {
         ProxyFactory proxy = new ProxyFactory(connections);
+        // Applications cast a template's factory to its class.
+        int modifiers = connections.getClass().getModifiers();
+        proxy.setProxyTargetClass(Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers));
         proxy.addInterface(Watched.class);
         proxy.addAdvice((MethodInterceptor) call -> {
             if (call.getMethod().getDeclaringClass() == InfrastructureProxy.class) {
