@@ -28,6 +28,8 @@
          generation that it works with. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
+    <!-- Spring Boot needs the names of the parameters of an Actuator operation. -->
+    <maven.compiler.parameters>true</maven.compiler.parameters>
     <!-- Only for the classes that use the health API of Spring Boot 4. -->
     <spring-boot-4.version>4.1.2</spring-boot-4.version>
     <micrometer.version>1.15.12</micrometer.version>

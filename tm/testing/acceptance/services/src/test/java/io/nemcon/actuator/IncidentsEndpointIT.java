@@ -61,6 +61,25 @@ class IncidentsEndpointIT {
         assertThat(nemcon().incidents().open()).hasSize(1);
     }
 
+    @Test
+    void withUnrestrictedAccessACompleteRequestClosesTheIncident() throws Exception {
+        start(EXPOSE_ALL, "management.endpoint.nemconincidents.access=unrestricted");
+        String close = "close/" + incident;
+
+        assertThat(post(close, REQUEST.replace("finished by hand", " ")).statusCode())
+                .isEqualTo(400);
+        assertThat(post(close, REQUEST.replace("dryRun", "dry-run")).statusCode())
+                .isEqualTo(400);
+        assertThat(post("forget/" + incident, REQUEST).statusCode()).isEqualTo(400);
+        assertThat(post("close/1", REQUEST).statusCode()).isEqualTo(409);
+        assertThat(post(close, REQUEST.replace("false", "true")).body()).contains("would be done");
+        assertThat(get("nemconincidents").body()).contains("FOREIGN_BRANCH", "allowed");
+
+        assertThat(post(close, REQUEST).statusCode()).isEqualTo(200);
+
+        assertThat(nemcon().incidents().open()).isEmpty();
+    }
+
     private void start(String... properties) throws Exception {
         context = new SpringApplicationBuilder(Application.class)
                 .properties(
