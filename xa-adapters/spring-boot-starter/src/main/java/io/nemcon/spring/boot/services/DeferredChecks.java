@@ -33,7 +33,7 @@ final class DeferredChecks implements SmartInitializingSingleton {
         return current != null && current.ofThisThread().isInTransaction() ? current : null;
     }
 
-    /** Only for a thread that is {@link #inTransaction}. */
+    /** Only once all singletons exist. */
     void notChecked(RiskKind kind, String subject, String reason) {
         RiskRegistry.of(beans.getBean(Nemcon.class).risks()).notChecked(kind, subject, reason);
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskDecorator;
@@ -23,13 +24,14 @@ import org.springframework.util.ReflectionUtils;
  * Lets Spring's executors check the writes and calls of tasks that a transaction hands to them. It puts a task
  * decorator around the application's own, so that each bean keeps its class and identity. Thread-safe.
  */
-final class ReportingExecutors implements BeanPostProcessor {
+final class ReportingExecutors implements BeanPostProcessor, SmartInitializingSingleton {
 
     /** Other queues, such as those with priorities, may depend on the class of a task. */
     private static final Set<Class<?>> PLAIN_QUEUES =
             Set.of(LinkedBlockingQueue.class, ArrayBlockingQueue.class, SynchronousQueue.class);
 
     private final DeferredChecks checks;
+    private volatile boolean lacksAccess;
 
     ReportingExecutors(DeferredChecks checks) {
         this.checks = checks;
@@ -81,9 +83,23 @@ final class ReportingExecutors implements BeanPostProcessor {
         return field != null && ReflectionUtils.getField(field, bean) != null;
     }
 
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (lacksAccess) {
+            checks.notChecked(
+                    RiskKind.WORK_ON_OTHER_THREAD,
+                    "",
+                    "The task decorators of Spring's executors could not be read, so only @Async methods are checked");
+        }
+    }
+
     /** Spring has no getter for the decorator. */
-    private static @Nullable Field decoratorField(Class<?> executor) {
-        return accessibleField(executor, "taskDecorator");
+    private @Nullable Field decoratorField(Class<?> executor) {
+        Field field = accessibleField(executor, "taskDecorator");
+        if (field == null) {
+            lacksAccess = true;
+        }
+        return field;
     }
 
     /** Returns null in a native image that does not have the field. */
