@@ -115,6 +115,7 @@ public final class ParticipantAgent implements AutoCloseable {
                     + "' is registered already; use one data source per resource, or another name");
         }
         foreignBranches.registerAgent(resource.name(), agent::wakeForEvidenceLookup);
+        port.recovers(resource.name(), true);
         agent.start();
     }
 
@@ -175,6 +176,7 @@ public final class ParticipantAgent implements AutoCloseable {
         closeActions.remove(resource);
         ResourceAgent agent = agents.remove(resource);
         if (agent != null) {
+            port.recovers(resource, false);
             agent.close();
             foreignBranches.unregisterAgent(resource);
             agent.deregister();

@@ -118,6 +118,9 @@ public interface AgentPort {
      */
     default void resourceClosed(ResourceName resource) {}
 
+    /** Tells the client whether this process recovers a resource, before the group has registered that. */
+    default void recovers(ResourceName resource, boolean recovers) {}
+
     /** Sets the listener for notifications. Called once, when the agent is created. */
     void onAgentNews(AgentNews listener);
 

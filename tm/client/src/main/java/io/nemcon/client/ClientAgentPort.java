@@ -161,6 +161,11 @@ final class ClientAgentPort implements AgentPort {
     }
 
     @Override
+    public void recovers(ResourceName resource, boolean recovers) {
+        sessions.recovers(resource, recovers);
+    }
+
+    @Override
     public void onAgentNews(AgentNews listener) {
         sessions.onAgentWanted(listener::wanted);
         sessions.onOwnersDisconnected(listener::ownersDisconnected);

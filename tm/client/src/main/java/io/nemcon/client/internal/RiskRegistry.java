@@ -144,6 +144,12 @@ public final class RiskRegistry implements Risks {
         }
     }
 
+    /** Returns this risk if it has been found and refused; otherwise null. Cheap. */
+    public @Nullable Risk refused(RiskKind kind, String subject) {
+        Risk known = risks.get(new Key(kind, subject));
+        return known != null && known.status() == Status.REFUSED ? known : null;
+    }
+
     /** Records that a check could not run. That stops nothing, and does not replace a risk that was found. */
     public void notChecked(RiskKind kind, String subject, String reason) {
         boolean isAccepted = statusOf(kind, subject) == Status.ACCEPTED;

@@ -19,7 +19,7 @@ final class MissingRecoveryAgentWarning {
 
     private static final RiskKind KIND = RiskKind.RESOURCE_WITHOUT_AGENT;
 
-    /** The time that a recovery agent which is just starting gets to register with the coordinator. */
+    /** The time that another thread gets to register the recovery agent. */
     private static final long AGENT_START_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -46,11 +46,11 @@ final class MissingRecoveryAgentWarning {
      */
     void beforeEnlistment(ResourceName name, XAResource resource, long millisLeft) {
         String type = resource.getClass().getName();
-        if (sessions.isAgentOf(name)) {
+        if (sessions.hasAgentOf(name)) {
             risks.withdraw(KIND, name.value());
         } else if (risks.refuses(KIND, name.value())) {
             awaitAgent(name, Math.min(AGENT_START_NANOS, TimeUnit.MILLISECONDS.toNanos(millisLeft)));
-            if (!sessions.isAgentOf(name)) {
+            if (!sessions.hasAgentOf(name)) {
                 risks.check(KIND, name.value(), detail(name, type));
             }
         } else if (checkedResources.size() < RESOURCES_MAX && checkedResources.add(name)) {
@@ -60,13 +60,13 @@ final class MissingRecoveryAgentWarning {
 
     private void awaitAgent(ResourceName name, long nanos) {
         TransactionDeadline wait = TransactionDeadline.fromNow(TimeUnit.NANOSECONDS.toMillis(nanos), host);
-        while (!sessions.isAgentOf(name) && wait.nanosLeft() > 0) {
+        while (!sessions.hasAgentOf(name) && wait.nanosLeft() > 0) {
             wait.sleepUntil(host.nanoTime() + POLL_NANOS);
         }
     }
 
     private void reportIfNoAgent(ResourceName name, String type) {
-        if (!sessions.isAgentOf(name)) {
+        if (!sessions.hasAgentOf(name)) {
             risks.report(KIND, name.value(), detail(name, type));
         }
     }

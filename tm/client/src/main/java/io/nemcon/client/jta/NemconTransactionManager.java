@@ -6,6 +6,9 @@ import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionException;
 import io.nemcon.client.session.Sessions;
@@ -161,6 +164,13 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         String refusal = threadTransactions.workRefusalReason();
         if (refusal != null) {
             throw new SystemException(refusal);
+        }
+        // A transaction that a database decides needs no session, so the loss of that would not stop it.
+        Risk changedGroup = environment.risks().refused(RiskKind.CHANGED_GROUP, "");
+        if (changedGroup != null) {
+            SystemException exception = new SystemException(changedGroup.message());
+            exception.initCause(new RiskRefusedException(changedGroup));
+            throw exception;
         }
         environment.risks().log().onTransactionBegun();
         int seconds = threadTransactions.timeoutSeconds();

@@ -65,6 +65,8 @@ public final class Sessions implements AutoCloseable {
     private final NeededTimer lookingAtClaims;
 
     private final Set<ResourceName> agentOf = ConcurrentHashMap.newKeySet();
+
+    private final Set<ResourceName> recovered = ConcurrentHashMap.newKeySet();
     private final Map<ResourceName, List<String>> databases = new ConcurrentHashMap<>();
 
     /** DECIDEs that wait to be repeated. */
@@ -224,6 +226,20 @@ public final class Sessions implements AutoCloseable {
     /** Whether this process has registered an agent of this resource. */
     public boolean isAgentOf(ResourceName resource) {
         return agentOf.contains(resource);
+    }
+
+    /** Notes whether an agent of this process recovers a resource, whatever the group knows of that. */
+    public void recovers(ResourceName resource, boolean recovers) {
+        if (recovers) {
+            recovered.add(resource);
+        } else {
+            recovered.remove(resource);
+        }
+    }
+
+    /** Whether this process has an agent of this resource, which may still have to register. */
+    public boolean hasAgentOf(ResourceName resource) {
+        return recovered.contains(resource) || isAgentOf(resource);
     }
 
     /** Returns the resources for which this process has registered an agent. */

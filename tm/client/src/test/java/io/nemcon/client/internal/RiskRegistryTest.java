@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.Risk.Status;
 import io.nemcon.client.risk.RiskKind;
@@ -101,6 +103,16 @@ class RiskRegistryTest {
         risks.report(DISK, "orders", "fsync is off");
         risks.notChecked(DISK, "orders", "the server is down");
         assertThat(risks.list()).extracting(Risk::status).containsExactly(Status.REFUSED);
+    }
+
+    @Test
+    void noTransactionBeginsAfterARefusedChangeOfTheGroupEvenIfItCouldDoWithoutTheGroup() {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory().risks(RiskPolicy.REFUSE))) {
+            RiskRegistry.of(nemcon.risks())
+                    .report(RiskKind.withId("changed-group").orElseThrow(), "", "another group");
+
+            assertThatThrownBy(nemcon.transactionManager()::begin).hasCauseInstanceOf(RiskRefusedException.class);
+        }
     }
 
     @Test

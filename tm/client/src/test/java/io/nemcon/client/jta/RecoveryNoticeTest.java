@@ -113,6 +113,19 @@ class RecoveryNoticeTest {
     }
 
     @Test
+    void agentThatHasNotYetReachedTheGroupIsNoRisk(@TempDir Path folder) throws Exception {
+        try (Nemcon nemcon = refusing(folder)) {
+            TransactionManager transactions = nemcon.transactionManager();
+            nemcon.agentPort().recovers(new ResourceName("mails"), true);
+            transactions.begin();
+            transactions.getTransaction().enlistResource(new NamedXa("mails", new FakeXa()));
+            transactions.commit();
+
+            assertThat(nemcon.risks().list()).isEmpty();
+        }
+    }
+
+    @Test
     void agentThatRegistersWhileTheEnlistmentWaitsIsNoRisk(@TempDir Path folder) throws Exception {
         try (Nemcon nemcon = refusing(folder)) {
             TransactionManager transactions = nemcon.transactionManager();

@@ -4,6 +4,7 @@ import static io.nemcon.fixtures.database.PlainSql.execute;
 import static io.nemcon.fixtures.database.PlainSql.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.nemcon.agent.ParticipantAgent;
@@ -11,6 +12,7 @@ import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.http.PropagatingHttpClient;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.registry.OwnInstance;
@@ -120,13 +122,17 @@ class PagesCodeTest {
         DataSource stock = second;
         int status = 200;
         try {
-            String header = request.getRequestHeaders().getFirst("nemcon-tx");
-            try (JoinedScope joined = nemcon.propagation().joinRequired(header)) {
+            Headers headers = request.getRequestHeaders();
+            try (JoinedScope joined = nemcon.propagation().joinRequired(headers::getFirst, "POST /take")) {
                 try {
                     execute(stock, "UPDATE item SET pieces = pieces - 1 WHERE id = 42");
                 } catch (Throwable failed) {
                     joined.setRollbackOnly(); // or the caller could commit what was done before the failure
                     throw failed;
+                }
+                Receipt receipt = joined.receipt();
+                if (receipt != null) {
+                    request.getResponseHeaders().set(Receipt.HEADER, receipt.toHeader());
                 }
             }
         } catch (SQLException failed) {

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.risk;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
@@ -87,7 +88,9 @@ public final class TransactionalMethods {
     }
 
     private void check(@Nullable Suspicion suspicion) throws SQLException {
-        if (suspicion != null) {
+        // A task of a watched executor is reported under that executor's name.
+        if (suspicion != null
+                && !(suspicion.kind() == RiskKind.WORK_ON_OTHER_THREAD && HandedTask.ofThread(risks) != null)) {
             risks.checkStatement(suspicion.kind(), suspicion.subject(), suspicion.detail());
         }
     }
