@@ -29,7 +29,10 @@ public final class WriteChecks {
     private record Suspicion(RiskKind kind, String subject, String detail) {}
 
     private final RiskRegistry risks;
+
+    @SuppressWarnings("ThreadLocalUsage") // Each client has risks of its own.
     private final ThreadLocal<@Nullable Suspicion> suspicion = new ThreadLocal<>();
+
     private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
     private final List<InTransaction> checksInTransaction = new CopyOnWriteArrayList<>();
 

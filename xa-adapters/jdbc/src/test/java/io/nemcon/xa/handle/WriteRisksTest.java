@@ -243,6 +243,7 @@ class WriteRisksTest {
         static final TransactionSynchronizationRegistry REGISTRY = mock(TransactionSynchronizationRegistry.class);
 
         @Override
+        @SuppressWarnings("BanJNDI") // The context is a mock.
         public Context getInitialContext(Hashtable<?, ?> environment) throws NamingException {
             Context names = mock(Context.class);
             when(names.lookup("java:comp/TransactionSynchronizationRegistry")).thenReturn(REGISTRY);
