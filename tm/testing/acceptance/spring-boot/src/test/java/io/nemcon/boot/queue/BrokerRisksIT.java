@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -32,6 +31,7 @@ import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 /** What {@code nemcon.risks=refuse} stops and lets through, with ActiveMQ Classic's factories with and without XA. */
 class BrokerRisksIT {
@@ -40,7 +40,7 @@ class BrokerRisksIT {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
-                    NemconAutoConfiguration.class, JmsTransactionsAutoConfiguration.class, JmsAutoConfiguration.class))
+                    NemconAutoConfiguration.class, JmsTransactionsAutoConfiguration.class, bootsJmsConfiguration()))
             .withPropertyValues(
                     "nemcon.in-memory=true", "nemcon.risks=refuse", "spring.jms.template.receive-timeout=200ms");
 
@@ -53,6 +53,16 @@ class BrokerRisksIT {
     @AfterAll
     static void stop() throws Exception {
         broker.stop();
+    }
+
+    /** Spring Boot 4 has it in another package. */
+    private static Class<?> bootsJmsConfiguration() {
+        String inBoot4 = "org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration";
+        return ClassUtils.resolveClassName(
+                ClassUtils.isPresent(inBoot4, null)
+                        ? inBoot4
+                        : "org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration",
+                null);
     }
 
     private ApplicationContextRunner withoutXa() {
