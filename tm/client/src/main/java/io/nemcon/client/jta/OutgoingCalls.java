@@ -216,21 +216,14 @@ final class OutgoingCalls {
         }
     }
 
-    /**
-     * Called at the end of each call that this process serves, and of the transaction. This is not a risk, because
-     * services with separate tables may share a database, and Nemcon does not see which tables they use.
-     */
-    void warnOfSharedDatabases() {
+    /** Called at the end of each call that this process serves, and of the transaction. */
+    void reportSharedDatabases() {
         for (ResourceName resource : participants.resourcesWrittenByOthers()) {
-            if (environment.warnings().isFirstOccurrence("shared database " + resource)) {
-                LOG.warn(
-                        "{}: another service has written in the same database as resource {}. Each has a connection of its"
-                                + " own, so they do not see each other's changes before the commit, and an UPDATE misses"
-                                + " a row that the other has inserted. If they use the same tables, let only one of them"
-                                + " do that work. This is logged once for each resource",
-                        transaction,
-                        resource);
-            }
+            report(
+                    RiskKind.SHARED_DATABASE,
+                    resource.value(),
+                    "Another service has written in the same database as resource " + resource
+                            + ", in the same transaction");
         }
     }
 
@@ -260,7 +253,7 @@ final class OutgoingCalls {
      * coordinator then forgets who joined.
      */
     void awaitChecks(boolean commits) {
-        warnOfSharedDatabases();
+        reportSharedDatabases();
         if (commits && !unreachedCalls.isEmpty() && transaction.getStatus() == Status.STATUS_ACTIVE) {
             reportUnreachedCalls();
         }

@@ -137,7 +137,7 @@ final class ThreadScope implements JoinedScope {
         try {
             listenerCleanups.forEach(Runnable::run);
             if (call != null) {
-                transaction.outgoingCalls().warnOfSharedDatabases();
+                transaction.outgoingCalls().reportSharedDatabases();
             }
         } catch (Throwable failed) {
             transaction.markForRollback(

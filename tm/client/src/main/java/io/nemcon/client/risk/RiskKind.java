@@ -204,9 +204,10 @@ public enum RiskKind {
                     + "the risk for its name."),
     /** {@code shared-database} */
     SHARED_DATABASE(
-            "Two processes of one transaction use the same database in separate branches, which do not see each "
-                    + "other's writes and can wait for each other's locks.",
-            "Let only one service use each table in a transaction."),
+            "Two processes of one transaction use the same database, each with its own connection, so that an"
+                    + " `UPDATE` of one misses a row that the other has inserted.",
+            "Let only one service use each table in a transaction. Nemcon does not see the tables, so accept "
+                    + "the risk if they are separate."),
     /** {@code older-release} */
     OLDER_RELEASE(
             "A service or group of an earlier release takes part, which cannot refuse a repeated call or passes "
