@@ -40,7 +40,9 @@ class MariaDbRoundTripIT extends MariaDbTest {
     @Test
     void aBranchCostsItsStatementsItsStartAndOneRoundTripAPhase() throws Exception {
         try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {
-            RequestCounter requests = RequestCounter.on(proxy);
+            // The driver does not wait for an answer when it closes a side connection, so the proxy can see that last
+            // message at any later time. Only the branch's connection is counted, and no other one may be opened.
+            RequestCounter requests = RequestCounter.startingWith(WITHDRAW_TEN, proxy);
             NemconDataSource orders = open(builder("orders")
                     .url(TestMariaDb.url(DATABASE, proxy.port()))
                     .onePhaseWitness(true)
@@ -48,6 +50,7 @@ class MariaDbRoundTripIT extends MariaDbTest {
                     .pool(pool -> pool.setKeepaliveTime(0)));
             withdrawTen(orders);
             transactions.commit(); // the connection is there and known
+            int connections = proxy.accepted();
 
             int before = requests.count();
             withdrawTen(orders);
@@ -83,6 +86,8 @@ class MariaDbRoundTripIT extends MariaDbTest {
             reader.endReadOnly();
             reader.release();
             assertThat(requests.count() - before).as("start, select, commit").isEqualTo(3);
+
+            assertThat(proxy.accepted()).as("connections opened").isEqualTo(connections);
         }
     }
 }
