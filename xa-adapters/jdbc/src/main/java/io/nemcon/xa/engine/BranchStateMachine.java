@@ -227,7 +227,7 @@ public class BranchStateMachine implements Branch {
     /** A decision whose outcome stays unknown can be looked up again. A one-phase commit can't. */
     private OnePhaseEnd resolveCommit(Doubt doubt, @Nullable SQLException cause) {
         decisionLookedUp |= doubt == Doubt.DECISION;
-        OnePhaseEnd found = resolve(doubt).asOnePhaseEnd();
+        OnePhaseEnd found = withPartCommitted(resolve(doubt).asOnePhaseEnd(), doubt);
         if (found.ended() == Ended.COMMITTED) {
             becomeOver(BranchEnd.COMMITTED);
             return found;
@@ -236,6 +236,22 @@ public class BranchStateMachine implements Branch {
             becomeOver(new BranchEnd(found.ended(), found.why()));
         }
         return new OnePhaseEnd(found.ended(), found.why(), cause);
+    }
+
+    /**
+     * An unknown outcome promises all or nothing, which no longer holds after a statement has committed a part. The
+     * result of a one-phase commit is then mixed, as with XA_HEURHAZ. A decision stays open, because its row can still
+     * be looked up.
+     */
+    private OnePhaseEnd withPartCommitted(OnePhaseEnd found, Doubt doubt) {
+        String part = found.ended() == Ended.UNSETTLED ? partCommitted() : "";
+        if (part.isEmpty()) {
+            return found;
+        }
+        return new OnePhaseEnd(
+                doubt == Doubt.DECISION ? Ended.UNSETTLED : Ended.MIXED,
+                part + ", and the rest may or may not be committed: " + found.why(),
+                found.cause());
     }
 
     // ---- last resource commit

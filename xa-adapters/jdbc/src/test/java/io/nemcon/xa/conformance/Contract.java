@@ -43,8 +43,8 @@ final class Contract {
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,
             "A commit inside a stored procedure",
-            "A stored procedure can still commit. If the transaction then rolls back,"
-                    + " [an incident reports that](databases.md#local-mode).");
+            "A stored procedure can still commit. If the transaction then rolls back, or its one-phase commit is not"
+                    + " answered, [an incident reports that](databases.md#local-mode).");
 
     private static final Entry LOCK_WAITS_NOT_VISIBLE = new Entry(
             Status.IMPOSSIBLE,

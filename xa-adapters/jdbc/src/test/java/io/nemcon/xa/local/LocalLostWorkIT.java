@@ -2,6 +2,7 @@ package io.nemcon.xa.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
@@ -15,9 +16,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.commit.Ended;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
@@ -27,6 +33,8 @@ import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestMySql;
+import jakarta.transaction.HeuristicMixedException;
+import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -42,6 +50,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** In local mode, only the transaction that did the work commits, and the caller is told what became of it. */
@@ -62,6 +71,9 @@ class LocalLostWorkIT {
         /** Is thrown by the next commit, after that has succeeded. */
         volatile SQLException commitError;
 
+        /** Whether the connection breaks before a commit reaches the server. */
+        volatile boolean losesCommit;
+
         volatile boolean failsValidation;
 
         abstract String create() throws SQLException;
@@ -70,6 +82,10 @@ class LocalLostWorkIT {
             Connection wrapper = mock(Connection.class, delegatesTo(real));
             doAnswer(call -> statementOf(real)).when(wrapper).createStatement();
             doAnswer(call -> {
+                        if (losesCommit) {
+                            real.abort(Runnable::run);
+                            throw new SQLException("the connection broke", "08S01");
+                        }
                         real.commit();
                         if (commitError != null) {
                             throw commitError;
@@ -315,6 +331,52 @@ class LocalLostWorkIT {
 
                 assertThat(transaction.branch("orders").partCommitted()).contains("call commits", "committed");
             }
+        }
+
+        @Test
+        void anUnansweredCommitAfterAProceduresCommitIsMixedAndOpensAnIncident(@TempDir Path ledger) throws Exception {
+            directly("create procedure commits() commit");
+            try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(ledger));
+                    NemconDataSource source = NemconDataSource.builder(nemcon, "orders")
+                            .dataSource(DriverProxies.dataSource(() -> wrap(DriverManager.getConnection(url))))
+                            .mode(Mode.LOCAL)
+                            .examine(false)
+                            .build()) {
+                nemcon.userTransaction().begin();
+                execute(source, WITHDRAW_TEN);
+                execute(source, "call commits()");
+                execute(source, WITHDRAW_TEN);
+                losesCommit = true;
+
+                assertThatThrownBy(nemcon.userTransaction()::commit)
+                        .isInstanceOf(HeuristicMixedException.class)
+                        .hasMessageContainingAll("call commits", "committed what was done before it", "not answered");
+
+                losesCommit = false;
+                assertThat(balance()).isEqualTo(90);
+                await().until(() -> !incidents(nemcon).isEmpty());
+                assertThat(incidents(nemcon)).singleElement().satisfies(incident -> {
+                    assertThat(incident.kind()).isEqualTo(IncidentKind.HEURISTIC_MIXED);
+                    assertThat(incident.evidence()).contains("call commits");
+                });
+            }
+        }
+
+        private static List<Answer.IncidentInfo> incidents(Nemcon nemcon) {
+            Answer answer =
+                    nemcon.agentPort().query(new Query.Incidents(0, 10, false)).join();
+            return ((Answer.Incidents) answer).incidents();
+        }
+
+        @Test
+        void anUnansweredCommitAfterAHarmlessProcedureIsUnknown() throws SQLException {
+            directly("create procedure idles() do 1");
+            withdrawTen(orders);
+            execute(orders, "call idles()");
+            losesCommit = true;
+
+            assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.UNSETTLED);
+            assertThat(balance()).isEqualTo(100);
         }
     }
 
