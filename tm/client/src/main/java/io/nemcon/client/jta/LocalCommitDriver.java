@@ -321,7 +321,8 @@ final class LocalCommitDriver {
         String description = BranchIncidents.describeResult(only, result);
         if (result.ended() == Ended.MIXED) {
             branches.incidents().reportMixedOnePhaseOutcome(only, description);
-            statusIfMixed = Status.STATUS_COMMITTED;
+            // After a procedure's own commit, the work that followed it may be lost.
+            statusIfMixed = only.describeImplicitCommit().isEmpty() ? Status.STATUS_COMMITTED : Status.STATUS_UNKNOWN;
         }
         return protocol.onOnePhaseResult(result.ended(), description);
     }

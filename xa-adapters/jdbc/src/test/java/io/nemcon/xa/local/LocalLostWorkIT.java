@@ -11,6 +11,7 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -34,6 +35,8 @@ import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestMySql;
 import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -346,12 +349,15 @@ class LocalLostWorkIT {
                 execute(source, WITHDRAW_TEN);
                 execute(source, "call commits()");
                 execute(source, WITHDRAW_TEN);
+                Synchronization listener = mock(Synchronization.class);
+                nemcon.synchronizationRegistry().registerInterposedSynchronization(listener);
                 losesCommit = true;
 
                 assertThatThrownBy(nemcon.userTransaction()::commit)
                         .isInstanceOf(HeuristicMixedException.class)
                         .hasMessageContainingAll("call commits", "committed what was done before it", "not answered");
 
+                verify(listener).afterCompletion(Status.STATUS_UNKNOWN);
                 losesCommit = false;
                 assertThat(balance()).isEqualTo(90);
                 await().until(() -> !incidents(nemcon).isEmpty());
