@@ -47,8 +47,8 @@ public enum RiskKind {
             "Move that code out of the dialect's `beginTransaction`."),
     /** {@code self-invocation} */
     SELF_INVOCATION(
-            "A `@Transactional` method was called without Spring's proxy, so that it has no transaction and each "
-                    + "of its statements commits at once.",
+            "A method with `@Transactional` or `@TransactionLock` was called without Spring's proxy, so that "
+                    + "it writes without its transaction or its lock.",
             "Call the method through an injected bean, and make it neither private nor final."),
     /** {@code commit-after-exception} */
     COMMIT_AFTER_EXCEPTION(
@@ -83,6 +83,12 @@ public enum RiskKind {
             "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
                     + "even if the lock has been lost.",
             "Write in a transaction, or let the database check the lock's fencing token."),
+    /** {@code lock-released-early} */
+    LOCK_RELEASED_EARLY(
+            "A lock ends before the write that it guards has committed, so that its next holder reads old "
+                    + "data and an update is lost.",
+            "Take a row lock inside a transaction. Take any other lock before the transaction begins, or "
+                    + "replace it with `@TransactionLock` or `LockingTransaction.lock`."),
     // Statements
 
     /** {@code non-transactional-table} */
