@@ -137,8 +137,8 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    TransactionalMethods nemconTransactionalMethods(Nemcon nemcon) {
-        return new TransactionalMethods(nemcon);
+    TransactionalMethods nemconTransactionalMethods(Nemcon nemcon, TransactionLockPostProcessor locks) {
+        return new TransactionalMethods(nemcon, locks::hasLockedMethods);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
@@ -42,6 +43,13 @@ class StartupRisksTest {
         }
     }
 
+    static class HandWrittenManager {
+        @Bean
+        PlatformTransactionManager transactionManager() {
+            return mock(PlatformTransactionManager.class);
+        }
+    }
+
     static class OwnPool {
         @Bean
         HikariDataSource audit() {
@@ -70,6 +78,9 @@ class StartupRisksTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 mistake(RiskKind.OWN_TRANSACTION_MANAGERS, runner -> runner.withUserConfiguration(OwnManager.class)),
+                mistake(
+                        RiskKind.OWN_TRANSACTION_MANAGERS,
+                        runner -> runner.withUserConfiguration(HandWrittenManager.class)),
                 mistake(RiskKind.UNKNOWN_PROPERTY, runner -> runner.withPropertyValues("nemcon.gruop=localhost:7650")),
                 mistake(
                         RiskKind.AMBIGUOUS_PRIMARY_DATABASE,
@@ -123,6 +134,28 @@ class StartupRisksTest {
                 .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
                         .extracting(Risk::status)
                         .containsExactly(Risk.Status.ACCEPTED));
+    }
+
+    @Test
+    void aLocalManagerThatIsNoBeanMayWriteOnlyToItsOwnDatabase() {
+        application.withPropertyValues("nemcon.risks=refuse").run(context -> {
+            DataSource orders = context.getBean("orders", DataSource.class);
+            JdbcTemplate own = new JdbcTemplate(orders);
+            JdbcTemplate other = new JdbcTemplate(context.getBean("stock", DataSource.class));
+            own.execute("CREATE TABLE entry(id INT)");
+            other.execute("CREATE TABLE entry(id INT)");
+            TransactionTemplate local = new TransactionTemplate(new DataSourceTransactionManager(orders));
+            local.executeWithoutResult(status -> own.update("INSERT INTO entry VALUES (1)"));
+            assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
+
+            assertThatThrownBy(() -> local.executeWithoutResult(status -> {
+                        own.update("INSERT INTO entry VALUES (2)");
+                        other.update("INSERT INTO entry VALUES (2)");
+                    }))
+                    .hasMessageContaining(RiskKind.OWN_TRANSACTION_MANAGERS.id());
+            assertThat(own.queryForList("SELECT id FROM entry", Integer.class)).containsExactly(1);
+            assertThat(other.queryForList("SELECT id FROM entry")).isEmpty();
+        });
     }
 
     @Test

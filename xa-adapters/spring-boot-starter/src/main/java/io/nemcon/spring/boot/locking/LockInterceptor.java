@@ -35,9 +35,12 @@ final class LockInterceptor implements MethodInterceptor {
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         LockedMethod locked = methods.get(AopUtils.getMostSpecificMethod(call.getMethod(), type));
-        if (locked != null) {
-            lock(locked, locked.names(requireNonNull(call.getThis()), call.getArguments()));
-        }
+        return locked == null ? call.proceed() : proceedUnderLock(locked, call);
+    }
+
+    /** The check for calls that bypass the proxy looks for this method on the stack. */
+    private @Nullable Object proceedUnderLock(LockedMethod locked, MethodInvocation call) throws Throwable {
+        lock(locked, locked.names(requireNonNull(call.getThis()), call.getArguments()));
         return call.proceed();
     }
 

@@ -45,6 +45,8 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
     /** Beans in a circular reference. Their proxy exists early, and is not passed in again. */
     private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean hasLockedMethods;
+
     public TransactionLockPostProcessor(BeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
@@ -70,6 +72,11 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
         return bean;
     }
 
+    /** Whether any bean so far has a method with the annotation. */
+    public boolean hasLockedMethods() {
+        return hasLockedMethods;
+    }
+
     private void advise(Object bean) {
         if (bean instanceof ScopedObject) { // it stands for beans that have proxies of their own
             return;
@@ -86,6 +93,7 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
         if (methods.isEmpty()) {
             return;
         }
+        hasLockedMethods = true;
         Method first = methods.keySet().iterator().next();
         for (Object layer = bean; layer instanceof Advised proxy; layer = AopProxyUtils.getSingletonTarget(layer)) {
             Advisor[] advisors = proxy.getAdvisors();

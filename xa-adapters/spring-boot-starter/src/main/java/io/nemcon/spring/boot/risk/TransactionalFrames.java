@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.risk;
 
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.spring.boot.lock.TransactionLock;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.SpringProxy;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.transaction.TransactionDefinition;
@@ -31,6 +33,7 @@ final class TransactionalFrames {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final String INTERCEPTION = "invokeWithinTransaction";
     private static final String LAMBDA = "lambda$";
+    private static final String LOCK_INTERCEPTOR = "io.nemcon.spring.boot.locking.LockInterceptor";
     /** Spring's test support begins the transactions of a test class, and lets it work outside of them on purpose. */
     private static final List<String> TEST_ANNOTATIONS = List.of(
             "org.springframework.test.context.BootstrapWith",
@@ -50,7 +53,7 @@ final class TransactionalFrames {
     };
 
     /** @param attribute null for an overload that is not transactional */
-    private record Declared(Method method, @Nullable TransactionAttribute attribute) {
+    private record Declared(Method method, @Nullable TransactionAttribute attribute, boolean takesLock) {
         boolean needsTransactionToWrite() {
             return attribute != null
                     && !attribute.isReadOnly()
@@ -72,6 +75,28 @@ final class TransactionalFrames {
     /** @param beginning whether the thread is beginning a transaction, so that the nearest proxy is that one's */
     static @Nullable Suspicion find(boolean beginning) {
         return STACK.walk(frames -> find(frames.iterator(), beginning));
+    }
+
+    /** Finds a method with {@link TransactionLock} on a stack on which no proxy has taken a lock. */
+    static @Nullable Suspicion findMissingLock() {
+        return STACK.walk(frames -> {
+            Declared locked = null;
+            for (Iterator<StackFrame> all = frames.iterator(); all.hasNext(); ) {
+                StackFrame frame = all.next();
+                if (frame.getClassName().equals(LOCK_INTERCEPTOR)
+                        && frame.getMethodName().equals("proceedUnderLock")) {
+                    return null;
+                }
+                Declared method = METHODS.get(frame.getDeclaringClass()).isEmpty() ? null : methodOf(frame);
+                locked = method != null && method.takesLock() ? method : locked;
+            }
+            return locked == null
+                    ? null
+                    : new Suspicion(
+                            RiskKind.SELF_INVOCATION,
+                            locked.name(),
+                            "the method " + locked.name() + " writes without the lock that it declares");
+        });
     }
 
     private static @Nullable Suspicion find(Iterator<StackFrame> frames, boolean beginning) {
@@ -171,7 +196,11 @@ final class TransactionalFrames {
                     TransactionAttribute attribute = attributes.of(method);
                     any |= attribute != null;
                     byName.computeIfAbsent(method.getName(), name -> new ArrayList<>(1))
-                            .add(new Declared(method, attribute));
+                            .add(new Declared(
+                                    method,
+                                    attribute,
+                                    attribute != null
+                                            && AnnotatedElementUtils.hasAnnotation(method, TransactionLock.class)));
                 }
             }
             return any && !isTest(type) ? byName : Map.of();

@@ -6,16 +6,18 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Reports {@code @Transactional} methods whose writes are not atomic: those that run without their transaction, and
- * those that commit after a checked exception. Thread-safe.
+ * Reports {@code @Transactional} methods whose writes are not atomic or not guarded: those that run without their
+ * transaction or lock, release a monitor too early, or commit after a checked exception. Thread-safe.
  */
 public final class TransactionalMethods {
     /** A look at the stack takes some microseconds. If risks are only reported, later looks are a sample. */
@@ -31,24 +33,42 @@ public final class TransactionalMethods {
 
     private final Nemcon nemcon;
     private final RiskRegistry risks;
+    private final BooleanSupplier hasLockedMethods;
+    private final AwaitedTasks tasks = new AwaitedTasks();
+    private final HeldMonitors monitors = new HeldMonitors();
     private final AtomicInteger looks = new AtomicInteger();
     private volatile long lastLookNanos;
 
     /** Begins to watch the writes of this client. */
-    public TransactionalMethods(Nemcon nemcon) {
+    public TransactionalMethods(Nemcon nemcon, BooleanSupplier hasLockedMethods) {
+        this.hasLockedMethods = hasLockedMethods;
         this.nemcon = nemcon;
         this.risks = RiskRegistry.of(nemcon.risks());
-        risks.writes().add(resource -> beforeWriteOutsideTransaction());
+        risks.writes().add(this::beforeWriteOutsideTransaction);
         risks.writes().addInTransaction(this::beforeWriteInTransaction);
     }
 
     /** Called when Spring has begun a transaction that may write, on a thread that had none. */
     public void onOutermostBegin() {
-        Suspicion suspicion = mayLook() ? TransactionalFrames.find(true) : null;
+        Suspicion suspicion = findMissingTransaction(true);
+        tasks.onBegin();
         State state = suspicion == null ? null : state();
         if (state != null) {
             state.suspicion = suspicion;
         }
+    }
+
+    /** Called when the transaction of {@link #onOutermostBegin} has ended. */
+    public void onOutermostEnd() {
+        tasks.onEnd();
+    }
+
+    private @Nullable Suspicion findMissingTransaction(boolean beginning) {
+        if (!mayLook()) {
+            return null;
+        }
+        Suspicion suspicion = TransactionalFrames.find(beginning);
+        return suspicion != null ? suspicion : tasks.find();
     }
 
     /** Called before Spring's default commits after this exception. Returns true to roll back instead. */
@@ -67,7 +87,11 @@ public final class TransactionalMethods {
             return false;
         }
         Risk risk = risks.report(suspicion.kind(), suspicion.subject(), suspicion.detail());
-        return risk.status() == Risk.Status.REFUSED;
+        if (risk.status() != Risk.Status.REFUSED) {
+            return false;
+        }
+        thrown.addSuppressed(new RiskRefusedException(risk));
+        return true;
     }
 
     private void beforeWriteInTransaction() throws SQLException {
@@ -76,14 +100,22 @@ public final class TransactionalMethods {
             state.hasWritten = true;
             check(state.suspicion);
         }
+        if (hasLockedMethods.getAsBoolean() && mayLook()) {
+            check(TransactionalFrames.findMissingLock());
+        }
+        String method = TransactionSynchronizationManager.getCurrentTransactionName();
+        if (method != null && risks.isWorthChecking(RiskKind.LOCK_RELEASED_EARLY, method)) {
+            check(monitors.find(method));
+        }
     }
 
     /** Spring's flag is also set in the transactions of other managers, and in the callbacks after a commit. */
-    private void beforeWriteOutsideTransaction() throws SQLException {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()
-                && !nemcon.enlister().inTransaction()
-                && mayLook()) {
-            check(TransactionalFrames.find(false));
+    private void beforeWriteOutsideTransaction(String resource) throws SQLException {
+        if (!nemcon.enlister().inTransaction()) {
+            check(
+                    TransactionSynchronizationManager.isActualTransactionActive()
+                            ? LocalTransactions.besideWriteTo(resource)
+                            : findMissingTransaction(false));
         }
     }
 

@@ -145,7 +145,7 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
     }
 
     /** Returns the managers of a {@code ChainedTransactionManager}, which has no getter for them; none for any other. */
-    private static List<PlatformTransactionManager> chainOf(Object manager) {
+    public static List<PlatformTransactionManager> chainOf(Object manager) {
         for (Class<?> type = manager.getClass(); type != null; type = type.getSuperclass()) {
             if (type.getName().equals(CHAIN)
                     && PropertyAccessorFactory.forDirectFieldAccess(manager).getPropertyValue(CHAIN_FIELD)

@@ -30,6 +30,7 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
     private final Supplier<TransactionControl> control;
     private final MethodScope scope = new MethodScope();
     private boolean suspendedAnother;
+    private boolean watched;
 
     NestableTransaction(UserTransaction userTransaction, Supplier<TransactionControl> control) {
         super(userTransaction);
@@ -43,6 +44,15 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
 
     void onSuspendAnother() {
         suspendedAnother = true;
+    }
+
+    void onWatched() {
+        watched = true;
+    }
+
+    /** Whether the checks for risks were told that this transaction has begun. */
+    boolean isWatched() {
+        return watched;
     }
 
     /** Whether the thread had a transaction, which waits for this one. */

@@ -73,6 +73,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
                 && !definition.isReadOnly()
                 && transaction instanceof NestableTransaction own
                 && !own.hasSuspendedAnother()) {
+            own.onWatched();
             methods.onOutermostBegin();
         }
     }
@@ -198,6 +199,9 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         try {
             MethodScope.of(transaction).end(true);
         } finally {
+            if (methods != null && transaction instanceof NestableTransaction own && own.isWatched()) {
+                methods.onOutermostEnd();
+            }
             routers.afterCallbacks(transaction);
             super.doCleanupAfterCompletion(transaction);
         }

@@ -3,11 +3,13 @@ package io.nemcon.spring.boot.risk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.lock.TransactionLock;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -33,6 +35,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The usual mistakes with {@code @Transactional} are risks, and the correct code that resembles them is not. */
 class TransactionalMethodsTest {
+    private static volatile Thread testThread;
+
     interface Use {
         void of(Orders orders) throws Exception;
     }
@@ -55,6 +59,13 @@ class TransactionalMethodsTest {
         @Transactional(propagation = Propagation.NOT_SUPPORTED)
         public void saveWithoutTransaction(int id) {
             insert(id);
+        }
+
+        /** Writes only when the test's thread has begun to wait. */
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void saveWhenAwaited() {
+            await().pollInSameThread().until(() -> testThread.getState() == Thread.State.WAITING);
+            insert(1);
         }
 
         public int count() {
@@ -116,6 +127,57 @@ class TransactionalMethodsTest {
         @Transactional
         public void writeOnTheCommonPool() {
             CompletableFuture.runAsync(() -> repository.save(1)).join();
+        }
+
+        @Transactional
+        public void awaitAMethodReference() {
+            CompletableFuture.runAsync(repository::saveWhenAwaited).join();
+        }
+
+        @Transactional
+        public void awaitALambdaOfAHelper() {
+            inBackground();
+        }
+
+        private void inBackground() {
+            CompletableFuture.runAsync(() -> repository.saveWhenAwaited()).join();
+        }
+
+        public void awaitATaskWithoutATransaction() {
+            CompletableFuture.runAsync(() -> repository.save(1)).join();
+        }
+
+        @Transactional
+        @TransactionLock("'item'")
+        public void callOwnMethodUnderItsLock() {
+            writeUnderALock();
+        }
+
+        @Transactional
+        public void callOwnMethodWithALock() {
+            writeUnderALock();
+        }
+
+        @Transactional
+        @TransactionLock("'item'")
+        public void writeUnderALock() {
+            repository.save(1);
+        }
+
+        @Transactional
+        public synchronized void writeInASynchronizedMethod() {
+            repository.save(1);
+        }
+
+        @Transactional
+        public void writeInASynchronizedBlock() {
+            synchronized (Orders.class) {
+                repository.save(1);
+            }
+        }
+
+        public synchronized void synchronizeAroundATransaction() {
+            repository.save(1);
         }
 
         @Transactional
@@ -224,6 +286,31 @@ class TransactionalMethodsTest {
                         RiskKind.WORK_ON_OTHER_THREAD,
                         "writeOnTheCommonPool"),
                 mistake(
+                        "a method reference",
+                        Orders::awaitAMethodReference,
+                        RiskKind.WORK_ON_OTHER_THREAD,
+                        "awaitAMethodReference"),
+                mistake(
+                        "a lambda of a helper",
+                        Orders::awaitALambdaOfAHelper,
+                        RiskKind.WORK_ON_OTHER_THREAD,
+                        "inBackground"),
+                mistake(
+                        "a lock through this",
+                        Orders::callOwnMethodWithALock,
+                        RiskKind.SELF_INVOCATION,
+                        "writeUnderALock"),
+                mistake(
+                        "a synchronized method",
+                        Orders::writeInASynchronizedMethod,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeInASynchronizedMethod"),
+                mistake(
+                        "a synchronized block",
+                        Orders::writeInASynchronizedBlock,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeInASynchronizedBlock"),
+                mistake(
                         "a checked exception",
                         Orders::failWithACheckedException,
                         RiskKind.COMMIT_AFTER_EXCEPTION,
@@ -276,6 +363,10 @@ class TransactionalMethodsTest {
                 correct("a call through this in a template", Orders::callOwnMethodInATemplate, 1),
                 correct("a call through this that only reads", Orders::callOwnMethodThatReads, 0),
                 correct("a read on another thread", Orders::read, 0),
+                correct("a task of a thread without a transaction", Orders::awaitATaskWithoutATransaction, 1),
+                correct("a lock through this, under that lock", Orders::callOwnMethodUnderItsLock, 1),
+                correct("a lock through the proxy", Orders::writeUnderALock, 1),
+                correct("a monitor around the transaction", Orders::synchronizeAroundATransaction, 1),
                 correct("REQUIRES_NEW", Orders::writeSeparately, 1),
                 correct("NOT_SUPPORTED", Orders::writeWithoutTransactionOnPurpose, 1),
                 correct("a write after completion", Orders::writeAfterCompletion, 1),
@@ -297,6 +388,7 @@ class TransactionalMethodsTest {
 
     /** Returns what the use has thrown; null if it has succeeded. */
     private static Throwable run(Use use, ApplicationContext context) {
+        testThread = Thread.currentThread();
         context.getBean(JdbcTemplate.class).execute("CREATE TABLE item(id INT)");
         return catchThrowable(() -> use.of(context.getBean(Orders.class)));
     }

@@ -312,7 +312,7 @@ class PersistenceUnitsIT {
                     });
             assertThat(Applications.sales(shop, "second")).containsExactly("3:0");
         }
-        assertThat(output).contains("set nemcon.transaction-managers=join");
+        assertThat(output).contains("Set `nemcon.transaction-managers=join`");
     }
 
     /** Gives each tenant the connections of one data source. */

@@ -38,12 +38,13 @@ class StartLogIT {
     }
 
     @Test
-    void aStartLogsOneLineAndOneForEachDatabase() {
+    void aStartLogsItsLedgerOneLineForEachDatabaseAndTheSummary() {
         Applications.start(
                         Shop.class,
                         true,
                         Applications.WITHOUT_JPA,
                         "nemcon.datasource.orders.url=${first.url}",
+                        "nemcon.datasource.orders.primary=true",
                         "nemcon.datasource.cache.url=jdbc:h2:mem:start-log",
                         "nemcon.datasource.legacy.url=${second.url}",
                         "nemcon.datasource.legacy.mode=local")
@@ -53,9 +54,18 @@ class StartLogIT {
                 .filteredOn(line -> !line.getLoggerName().startsWith("io.nemcon.boot."))
                 .map(Object::toString)
                 .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("INFO", "'application'"),
-                        line -> assertThat(line).contains("INFO", "orders"),
-                        line -> assertThat(line).contains("WARN", "cache", "process"),
-                        line -> assertThat(line).contains("WARN", "legacy", "prepare"));
+                        line -> assertThat(line)
+                                .contains("INFO", "'application'")
+                                .hasLineCount(1),
+                        line -> assertThat(line)
+                                .contains("INFO", "'application'", "no risks found")
+                                .hasLineCount(5),
+                        line -> assertThat(line).startsWith("[INFO] resource orders"),
+                        line -> assertThat(line)
+                                .startsWith("[INFO] resource cache")
+                                .contains("process"),
+                        line -> assertThat(line)
+                                .startsWith("[INFO] resource legacy")
+                                .contains("prepare"));
     }
 }

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -15,7 +17,16 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 /** Creates pools and routers as applications configure them. Both routers go by the key of dynamic-datasource. */
 final class Pools {
 
+    private static final Queue<AutoCloseable> OPEN = new ConcurrentLinkedQueue<>();
+
     private Pools() {}
+
+    /** A router does not close its targets, and the servers have few connections. */
+    static void closeAll() throws Exception {
+        for (AutoCloseable pool = OPEN.poll(); pool != null; pool = OPEN.poll()) {
+            pool.close();
+        }
+    }
 
     static HikariDataSource hikari(Database.Place place) {
         HikariDataSource pool = new HikariDataSource();
@@ -23,6 +34,7 @@ final class Pools {
         pool.setUsername("shop");
         pool.setPassword("secret");
         pool.setMaximumPoolSize(3);
+        OPEN.add(pool);
         return pool;
     }
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.apache.ibatis.session.ExecutorType;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,11 @@ class RoutersIT {
 
     private final Database.Place first = Database.POSTGRESQL.create();
     private final Database.Place second = Database.POSTGRESQL.create();
+
+    @AfterEach
+    void closePools() throws Exception {
+        Pools.closeAll();
+    }
 
     private Map<String, DataSource> targets() {
         return Map.of("first", Pools.hikari(first), "second", Pools.hikari(second));
