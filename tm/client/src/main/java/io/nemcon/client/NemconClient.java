@@ -169,8 +169,8 @@ final class NemconClient implements Nemcon {
                 config.secretFile(),
                 null);
         WireLimits limits = WireLimits.defaults().withInFlightMax(IN_FLIGHT_MAX);
-        return RemoteGroup.forSessions(
-                host, group, new VersionAnnouncer(new WireLines(config.name(), security, limits), risks), risks);
+        WireLines lines = new WireLines(config.name(), security, limits);
+        return RemoteGroup.forSessions(host, group, new VersionAnnouncer(host, config.name(), lines, risks), risks);
     }
 
     private static @Nullable String secretOf(NemconConfig config) {

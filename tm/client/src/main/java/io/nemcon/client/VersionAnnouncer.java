@@ -4,6 +4,7 @@ import io.nemcon.client.group.Lines;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.RiskReport;
 import io.nemcon.node.recent.SessionClient;
 import io.nemcon.wire.PushListener;
@@ -19,10 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,16 +36,18 @@ final class VersionAnnouncer implements Lines {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionAnnouncer.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final long RETRY_MS = 1_000;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Lines lines;
     private final RiskRegistry risks;
+    private final Host.Timer retries;
     private final String version = version();
     private final Set<Recipient> connected = ConcurrentHashMap.newKeySet();
 
-    VersionAnnouncer(Lines lines, RiskRegistry risks) {
+    VersionAnnouncer(Host host, String name, Lines lines, RiskRegistry risks) {
         this.lines = lines;
         this.risks = risks;
+        this.retries = host.timer("nemcon-announce-" + name);
         risks.onChange(() -> connected.forEach(Recipient::announce));
     }
 
@@ -122,8 +123,7 @@ final class VersionAnnouncer implements Lines {
                             LOG.debug("{} did not take this client's version", connection.endpoint(), failure);
                         }
                         if (isTemporary(failure) && connection.isUp()) {
-                            CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, Runnable::run)
-                                    .execute(this::send);
+                            retries.schedule(this::send, RETRY_DELAY.toNanos());
                         } else if (pending.addAndGet(-covered) > 0) {
                             send();
                         }
@@ -140,6 +140,7 @@ final class VersionAnnouncer implements Lines {
 
     @Override
     public void close() {
+        retries.close();
         lines.close();
     }
 }

@@ -65,8 +65,9 @@ class MachineTest {
             "java.util.concurrent.CompletableFuture",
                     Set.of("get", "join", "orTimeout", "completeOnTimeout", "delayedExecutor", "defaultExecutor"));
 
-    /** A thread may ask who it is, and pass an interrupt on. */
-    private static final Set<String> OF_THREAD = Set.of("currentThread", "getName", "interrupt");
+    /** A thread may ask who it is and which class loader it has, and pass an interrupt on. */
+    private static final Set<String> OF_THREAD =
+            Set.of("currentThread", "getName", "getContextClassLoader", "interrupt");
 
     @ArchTest
     static final ArchRule threadsAndChanceComeFromTheHost = noClasses()
