@@ -321,7 +321,7 @@ public final class CrashPoints {
             after(CrashPoint.AGENT_REGISTERED, AGENT_PACKAGE + "ResourceAgent.register", 0, COORDINATOR_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_GROUP_ASKED,
-                    AGENT_PACKAGE + "ResourceAgent.queryGroupId",
+                    AGENT_PACKAGE + "CoordinatorCalls.queryGroupId",
                     0,
                     COORDINATOR_DOWN),
             before(CrashPoint.AGENT_BEFORE_POLL, AGENT_PACKAGE + "AgentPoll.sendQuery", 1, REQUEST_NOT_SENT),

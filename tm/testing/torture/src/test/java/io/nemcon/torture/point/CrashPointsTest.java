@@ -107,7 +107,10 @@ class CrashPointsTest {
             Map.entry("io.nemcon.server.ledger.InstanceRequests", Set.of("remove")),
             Map.entry("io.nemcon.server.access.AuthorizedService", Set.of("deny")),
             Map.entry("io.nemcon.server.access.ChangedCall", Set.of("reply")),
-            Map.entry("io.nemcon.client.VersionAnnouncer", Set.of("announce")),
+            // A report for operators, which the node keeps in memory. No recovery depends on it.
+            Map.entry("io.nemcon.client.VersionAnnouncer$Recipient", Set.of("send")),
+            // An operator's query and commands. Each command is one log entry, and the client keeps no state about it.
+            Map.entry("io.nemcon.client.internal.LedgerIncidents", Set.of("open", "send")),
             Map.entry("io.nemcon.server.forward.ForwardedClients$ClientCall", Set.of("reply")),
             Map.entry("io.nemcon.server.forward.ForwardedPeer", Set.of("push")),
             Map.entry("io.nemcon.server.forward.Forwarder", Set.of("answer", "forward", "onPush", "stop")),
