@@ -49,8 +49,7 @@ final class ReportingAsyncMethods implements BeanPostProcessor {
     private @Nullable Object onCallersThread(MethodInvocation call) throws Throwable {
         IndependentWork work = checks.inTransaction();
         if (work != null && call instanceof ProxyMethodInvocation shared) {
-            String method = ClassUtils.getShortName(call.getMethod().getDeclaringClass()) + "."
-                    + call.getMethod().getName();
+            String method = ClassUtils.getQualifiedMethodName(call.getMethod());
             Callable<@Nullable Object> rest = () -> proceed(call);
             shared.setUserAttribute(CHECKED_CALL, work.watching(method, rest));
         }

@@ -391,7 +391,7 @@ class IndependentWorkTest {
                             "work-on-other-thread:pool",
                             "work-on-other-thread:simple",
                             "work-on-other-thread:applicationTaskExecutor",
-                            "work-on-other-thread:IndependentWorkTest.Mailer.send");
+                            "work-on-other-thread:" + Mailer.class.getName() + ".send");
             assertThat(executor("pool").submit(this::book).get())
                     .as("a later task of the same thread")
                     .isOne();
