@@ -37,6 +37,12 @@ public interface Enlister {
     default void beforeUnenlistedWrite(String resource) throws SQLException {}
 
     /**
+     * Called when a statement of a connection that is part of no transaction was refused as a risk. A transaction of
+     * the calling thread can then only roll back.
+     */
+    default void onRefusedStatement(SQLException refusal) {}
+
+    /**
      * Whether last resource commit is enabled, so that one branch that cannot be prepared may share a transaction with
      * others.
      */

@@ -2,6 +2,8 @@ package io.nemcon.xa.handle;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.branch.Enlister;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -69,6 +71,19 @@ public final class WatchedConnections {
 
         void beforeWrite() throws SQLException {
             enlister.beforeUnenlistedWrite(resource);
+        }
+
+        void beforeAutoCommittedLock() throws SQLException {
+            try {
+                RiskRegistry.of(enlister.risks())
+                        .checkStatement(
+                                RiskKind.LOCK_RELEASED_EARLY,
+                                resource,
+                                "SELECT ... FOR UPDATE runs in auto-commit mode, in which its locks end at once");
+            } catch (SQLException refused) {
+                enlister.onRefusedStatement(refused);
+                throw refused;
+            }
         }
     }
 }

@@ -44,14 +44,23 @@ final class WatchedObject implements InvocationHandler {
     /** The statement's latest text, if that changes the schema. */
     private @Nullable String definition;
 
-    private WatchedObject(Object target, Check check, @Nullable Object parent) {
+    /** The handler of the connection, which may be this one. */
+    private final WatchedObject session;
+
+    private LockUse preparedLocks = LockUse.NONE;
+
+    /** Whether the application has begun a transaction on this connection with SQL. */
+    private boolean begunBySql;
+
+    private WatchedObject(Object target, Check check, @Nullable Object parent, @Nullable WatchedObject session) {
+        this.session = session == null ? this : session;
         this.target = target;
         this.check = check;
         this.parent = parent;
     }
 
     static Connection connection(Connection target, Check check) {
-        return (Connection) new WatchedObject(target, check, null).proxy(Connection.class);
+        return (Connection) new WatchedObject(target, check, null, null).proxy(Connection.class);
     }
 
     Object target() {
@@ -67,8 +76,13 @@ final class WatchedObject implements InvocationHandler {
                         || target.equals(
                                 first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
             }
-            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
-                checkIf(first instanceof String sql ? note(sql) : preparedChange);
+            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
+                boolean changesRows = first instanceof String sql ? note(sql) : preparedChange;
+                checkIf(changesRows);
+                if (!changesRows) {
+                    checkLocks(first instanceof String sql ? LockUse.of(sql) : preparedLocks);
+                }
+            }
             case "addBatch" -> batchedChange |= first instanceof String sql ? note(sql) : preparedChange;
             case "clearBatch" -> batchedChange = false;
             case "executeBatch", "executeLargeBatch" -> {
@@ -100,6 +114,18 @@ final class WatchedObject implements InvocationHandler {
         }
     }
 
+    /** The cursor of an updatable result set is declared with FOR UPDATE too, and writes its rows itself. */
+    private void checkLocks(LockUse use) throws SQLException {
+        if (use == LockUse.BEGINS || use == LockUse.ENDS) {
+            session.begunBySql = use == LockUse.BEGINS;
+        } else if (use == LockUse.LOCKS_ROWS
+                && !updatable
+                && !session.begunBySql
+                && ((Connection) session.target).getAutoCommit()) {
+            check.beforeAutoCommittedLock();
+        }
+    }
+
     /** A class of the pool's own objects gives those, because not every pool unwraps to them. */
     private @Nullable Object unwrap(Method method, Object @Nullable [] args) throws Throwable {
         if (args != null && args[0] instanceof Class<?> type && !type.isInterface() && type.isInstance(target)) {
@@ -128,9 +154,12 @@ final class WatchedObject implements InvocationHandler {
         if (!isStatement && type != DatabaseMetaData.class && !(updatable && type == ResultSet.class)) {
             return result;
         }
-        WatchedObject child = new WatchedObject(result, check, proxy);
+        WatchedObject child = new WatchedObject(result, check, proxy, session);
         if (isStatement && args != null) {
             child.preparedChange = args[0] instanceof String sql && child.note(sql);
+            if (!child.preparedChange && args[0] instanceof String sql) {
+                child.preparedLocks = LockUse.of(sql);
+            }
             int concurrency = args[0] instanceof String ? 2 : 1;
             child.updatable = args.length > concurrency
                     && args[concurrency] instanceof Integer given

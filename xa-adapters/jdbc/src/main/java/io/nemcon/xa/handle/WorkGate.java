@@ -44,6 +44,9 @@ public final class WorkGate {
      */
     private static final Set<String> CANCELLED = Set.of("57014", "70100", "HY008", "XCL52");
 
+    /** The SQLSTATE of XAER_RMFAIL in MySQL and MariaDB. */
+    private static final String REFUSED_IN_XA = "XAE07";
+
     /** The first word of a single statement that does not end the transaction; empty for any other text. */
     private static final TextCache<String> ORDINARY = new TextCache<>(sql ->
             SqlText.hasSeveral(sql) || SqlText.endOfTransaction(sql, 0) != null ? "" : SqlText.firstWord(sql, 0));
@@ -90,6 +93,9 @@ public final class WorkGate {
     /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
     private volatile @Nullable String refusedCommit;
 
+    /** The message of the refusal, if a lock of the session was released after a write; otherwise null. */
+    private volatile @Nullable String refusedRelease;
+
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
     }
@@ -132,6 +138,10 @@ public final class WorkGate {
 
     /** Records the risks of committing this work. Returns the message of one that is refused. */
     public Optional<String> checkCommit() {
+        String release = refusedRelease;
+        if (release != null) {
+            return Optional.of(release);
+        }
         String call = refusedCommit;
         if (call == null || risks == null) {
             return Optional.empty();
@@ -486,13 +496,38 @@ public final class WorkGate {
         return result;
     }
 
-    /** Checks the risks of work that changes rows. Work without SQL is that of an updatable result set. */
+    /**
+     * Checks the risks of work that changes rows, or releases a lock after that. Work without SQL is that of an
+     * updatable result set.
+     */
     void beforeChange(SqlText text) throws SQLException {
         if (!text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()))) {
             context.beforeChange();
             catalog.beforeChange(text.sql());
             listener.beforeChange(text);
             changes.incrementAndGet();
+        }
+        if (changes.get() > 0 && !text.sql().isEmpty() && LockUse.of(text.sql()) == LockUse.RELEASES) {
+            onEarlyRelease();
+        }
+    }
+
+    /**
+     * A refusal stops the commit, and neither this statement nor the next ones. Otherwise the session would return to
+     * the pool with this lock, or with another one that the application releases next.
+     */
+    private void onEarlyRelease() {
+        if (risks == null) {
+            return;
+        }
+        Risk risk = risks.registry()
+                .report(
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        risks.resource(),
+                        "A transaction that has changed rows calls RELEASE_LOCK, pg_advisory_unlock or the like before"
+                                + " its commit");
+        if (risk.status() == Risk.Status.REFUSED) {
+            refusedRelease = risk.message();
         }
     }
 
@@ -606,9 +641,17 @@ public final class WorkGate {
                         why);
     }
 
-    /** Adds the transaction's reason to the error of a cancelled statement, which does not know it. */
+    /** Adds the cause to an error that does not name it, such as that of a cancelled statement. */
     private SQLException explained(SQLException error) {
         String state = error.getSQLState();
+        if (REFUSED_IN_XA.equals(state) && String.valueOf(error.getMessage()).contains("ACTIVE")) {
+            return new SQLException(
+                    error.getMessage() + ". The statement, or a procedure that it calls, tries to commit or roll back,"
+                            + " for example with COMMIT or a schema change, which two-phase mode does not allow",
+                    state,
+                    error.getErrorCode(),
+                    error);
+        }
         boolean cancelled = state == null || CANCELLED.contains(state);
         SQLException why = cancelled || isDeadlock(error) ? refusal() : null; // a guard that is cancelled raises 40001
         if (why != null && isDeadlock(why)) {

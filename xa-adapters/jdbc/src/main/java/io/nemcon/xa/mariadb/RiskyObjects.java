@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -16,10 +17,11 @@ import java.util.regex.Pattern;
  *
  * @param engines the engine of each table that has no transactions; it compares names as the server does
  * @param committing the procedures, in lower case, whose text is visible and has a statement that commits
+ * @param indirect what else writes to those tables; it is read only if there are any
  */
-record RiskyObjects(Map<String, String> engines, Set<String> committing) {
+record RiskyObjects(Map<String, String> engines, Set<String> committing, IndirectWrites indirect) {
 
-    static final RiskyObjects NONE = new RiskyObjects(Map.of(), Set.of());
+    static final RiskyObjects NONE = new RiskyObjects(Map.of(), Set.of(), IndirectWrites.NONE);
 
     private static final String TABLES = "SELECT TABLE_NAME, ENGINE, @@lower_case_table_names FROM"
             + " information_schema.TABLES WHERE TABLE_SCHEMA = ? AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')"
@@ -38,17 +40,22 @@ record RiskyObjects(Map<String, String> engines, Set<String> committing) {
 
     /** @param withProcedures whether a procedure can commit in this mode, unnoticed if the application then dies */
     static RiskyObjects read(Connection connection, String database, boolean withProcedures) throws SQLException {
+        SortedMap<String, String> engines = readEngines(connection, database);
         return new RiskyObjects(
-                readEngines(connection, database), withProcedures ? readCommitting(connection, database) : Set.of());
+                engines,
+                withProcedures ? readCommitting(connection, database) : Set.of(),
+                engines.isEmpty()
+                        ? IndirectWrites.NONE
+                        : IndirectWrites.read(connection, database, engines.keySet(), engines.comparator() != null));
     }
 
     boolean isEmpty() {
         return engines.isEmpty() && committing.isEmpty();
     }
 
-    private static Map<String, String> readEngines(Connection connection, String database) throws SQLException {
-        Map<String, String> exact = new TreeMap<>();
-        Map<String, String> caseless = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static SortedMap<String, String> readEngines(Connection connection, String database) throws SQLException {
+        SortedMap<String, String> exact = new TreeMap<>();
+        SortedMap<String, String> caseless = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         try (PreparedStatement query = connection.prepareStatement(TABLES)) {
             query.setString(1, database);
             try (ResultSet rows = query.executeQuery()) {

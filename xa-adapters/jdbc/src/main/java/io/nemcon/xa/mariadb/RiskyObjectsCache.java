@@ -101,6 +101,19 @@ final class RiskyObjectsCache {
         return entry.version() == version.get() && System.nanoTime() - entry.readNanos() < nanos;
     }
 
+    private void reportUnread(String database, String unread) {
+        String subject = settings.name().value() + ":" + database + ".*";
+        if (unread.isEmpty()) {
+            risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, subject);
+        } else {
+            risks.notChecked(
+                    RiskKind.NON_TRANSACTIONAL_TABLE,
+                    subject,
+                    "the database has a table without transactions, and not all that may write to it can be read: "
+                            + unread);
+        }
+    }
+
     private RiskyObjects read(String database, @Nullable Entry before) {
         RiskyObjects known = before == null ? RiskyObjects.NONE : before.objects();
         String resource = settings.name().value();
@@ -115,6 +128,7 @@ final class RiskyObjectsCache {
             known.engines().keySet().stream()
                     .filter(table -> !objects.engines().containsKey(table))
                     .forEach(table -> risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":" + table));
+            reportUnread(database, objects.indirect().unread());
             return objects;
         } catch (SQLException unread) {
             failing = true;

@@ -12,6 +12,7 @@ import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.testkit.TestMySql;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
 import java.nio.file.Path;
@@ -35,11 +36,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(value = DatabaseAndMode.class, mode = EnumSource.Mode.MATCH_ALL, names = "(MYSQL|MARIADB)_.*")
 class StatementRisksIT {
 
-    private static final Set<RiskKind> TESTED =
-            Set.of(RiskKind.NON_TRANSACTIONAL_TABLE, RiskKind.IMPLICIT_COMMIT, RiskKind.UNCHECKED_ERROR);
+    private static final Set<RiskKind> TESTED = Set.of(
+            RiskKind.NON_TRANSACTIONAL_TABLE,
+            RiskKind.IMPLICIT_COMMIT,
+            RiskKind.UNCHECKED_ERROR,
+            RiskKind.LOCK_RELEASED_EARLY);
 
     private static final String WRITE = "insert into item values (1)";
     private static final String WRITE_HISTORY = "insert into history values (1)";
+    private static final String DYNAMIC_WRITE =
+            "create procedure logs(id int) begin set @id = id; prepare s from 'insert into history values (@id)';"
+                    + " execute s; end";
 
     @Parameter
     private DatabaseAndMode combination;
@@ -157,7 +164,7 @@ class StatementRisksIT {
     }
 
     @Test
-    void aWriteThroughAViewIsReportedAtTheRollback() throws Exception {
+    void aWriteThroughAViewIsReportedWithItsTable() throws Exception {
         assumeNoUndo();
         administer("create table history (id int primary key) engine=MyISAM");
         administer("create view recent as select * from history");
@@ -166,7 +173,131 @@ class StatementRisksIT {
         execute("insert into recent values (1)");
         transactions.rollback();
 
+        assertThat(risks()).containsExactly("non-transactional-table:shop:history");
+    }
+
+    @Test
+    void aWriteThroughDynamicSqlIsReportedAtTheRollback() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        start(RiskPolicy.WARN);
+        execute(DYNAMIC_WRITE);
+        transactions.begin();
+        execute("call logs(1)");
+        transactions.rollback();
+
         assertThat(risks()).containsExactly("non-transactional-table:shop");
+    }
+
+    @Test
+    void writesThroughTriggersRoutinesAndViewsAreRefusedBeforeTheyRun() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        administer("create table stock (id int primary key)");
+        administer("create view recent as select h.id from history h where h.id not in (select id from stock)");
+        administer("create view stocked as select id from stock where id not in (select id from history)");
+        administer("create trigger logs after insert on item for each row insert into recent values (new.id)");
+        administer("create trigger moves after delete on stock for each row begin do 1; " + WRITE + "; end");
+        start(RiskPolicy.REFUSE);
+        execute("create procedure clears() begin select count(*) into @a from history; delete from stock; end");
+        execute("create procedure fills() begin select 'delete from history' into @a; insert into stock"
+                + " select id from history; end");
+        transactions.begin();
+        execute("insert into stocked values (1)");
+        execute("update item set id = 2");
+        execute("delete from item");
+        execute("call fills()");
+        transactions.commit();
+        assertThat(nemcon.risks().list()).noneMatch(risk -> risk.kind() == RiskKind.NON_TRANSACTIONAL_TABLE);
+
+        for (String sql : List.of(WRITE, "insert into `recent` values (2)", "delete from stocked", "call clears()")) {
+            transactions.begin();
+            assertThatThrownBy(() -> execute(sql), sql).hasCauseInstanceOf(RiskRefusedException.class);
+            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        }
+        assertThat(rows("history")).isZero();
+        assertThat(risks()).containsExactly("non-transactional-table:shop:history");
+    }
+
+    @Test
+    void aHiddenWriteIsRefusedAfterTheServersWarningUntilTheTableIsConverted() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        start(RiskPolicy.REFUSE);
+        execute(DYNAMIC_WRITE);
+        transactions.begin();
+        execute("call logs(1)");
+        transactions.rollback();
+        assertThat(risks()).containsExactly("non-transactional-table:shop");
+
+        transactions.begin();
+        execute(WRITE);
+        assertThatThrownBy(() -> execute("call logs(2)")).hasCauseInstanceOf(RiskRefusedException.class);
+        transactions.rollback();
+        assertThat(rows("history")).isOne();
+
+        execute("alter table history engine=InnoDB");
+        transactions.begin();
+        execute("call logs(2)");
+        transactions.commit();
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void triggersAndRoutinesThatCannotBeReadAreReportedWithTheirGrants() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        administer("create procedure logs() " + WRITE_HISTORY);
+        start(RiskPolicy.REFUSE);
+        boolean isMySql = combination.product() == Product.MYSQL;
+        String revoke = "revoke trigger on conformance.* from contract";
+        if (isMySql) {
+            TestMySql.execute(revoke);
+        } else {
+            administer(revoke);
+        }
+        transactions.begin();
+        execute(WRITE);
+        transactions.commit();
+
+        assertThat(nemcon.risks().list())
+                .filteredOn(risk -> risk.kind() == RiskKind.NON_TRANSACTIONAL_TABLE)
+                .singleElement()
+                .satisfies(risk -> {
+                    assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED);
+                    assertThat(risk.detail()).contains("GRANT TRIGGER");
+                    if (isMySql) { // In MariaDB, all privileges on a database include reading its routines.
+                        assertThat(risk.detail()).contains("GRANT SHOW_ROUTINE");
+                    }
+                });
+    }
+
+    @Test
+    void locksThatAreReleasedAfterAWriteAreFreeAndTheWriteIsNotCommitted() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("select get_lock('first', 0), get_lock('second', 0)");
+        execute(WRITE);
+        execute("select release_lock('first')");
+        execute("select release_lock('second')");
+
+        assertThatThrownBy(transactions::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining(RiskKind.LOCK_RELEASED_EARLY.id());
+        assertThat(rows("item")).isZero();
+        assertThat(rows("(select 1) t where is_free_lock('first') and is_free_lock('second')"))
+                .isOne();
+    }
+
+    @Test
+    void theErrorOfAProceduresCommitInTwoPhaseModeNamesItsCause() throws Exception {
+        assumeTrue(combination.mode() == Mode.TWO_PHASE, "only XA has this error");
+        administer("create procedure saves() begin commit; end");
+        start(RiskPolicy.WARN);
+        transactions.begin();
+        execute(WRITE);
+
+        assertThatThrownBy(() -> execute("call saves()")).hasMessageContainingAll("XAER_RMFAIL", "tries to commit");
     }
 
     @Test

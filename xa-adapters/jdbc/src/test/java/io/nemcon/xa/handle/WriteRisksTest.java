@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WriteRisksTest {
 
     private static final String INSERT = "insert into item values (1)";
+    private static final String LOCK = "select * from item where id = 2 for update";
 
     @TempDir
     private Path folder;
@@ -76,7 +77,9 @@ class WriteRisksTest {
         try (Connection early = source.getConnection();
                 PreparedStatement insert = early.prepareStatement(INSERT)) {
             transactions.begin();
+            early.setAutoCommit(false);
             early.createStatement().executeQuery("select * from item for update");
+            early.setAutoCommit(true);
             assertThat(risks()).isEmpty();
             insert.execute();
             transactions.rollback();
@@ -166,6 +169,56 @@ class WriteRisksTest {
 
         execute("insert into item values (" + lock.token() + ")");
         lock.unlock();
+        assertThat(rows()).isOne();
+    }
+
+    @Test
+    void aRowLockInAutoCommitModeIsRefused() throws Exception {
+        start(RiskPolicy.REFUSE);
+        assertRefused(() -> execute(LOCK));
+        try (Connection early = source.getConnection()) {
+            transactions.begin();
+            execute(INSERT);
+            assertRefused(early.prepareStatement(LOCK)::executeQuery);
+            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        }
+        assertThat(rows()).isZero();
+        assertThat(risks()).containsExactly(RiskKind.LOCK_RELEASED_EARLY.id() + ":shop");
+    }
+
+    @Test
+    void rowLocksThatLastOrGuardNothingAreNoRisk() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (Connection library = source.getConnection();
+                PreparedStatement lock = library.prepareStatement(LOCK);
+                Connection own = OwnStatements.connect(source)) {
+            library.setAutoCommit(false);
+            lock.executeQuery();
+            library.commit();
+            library.setAutoCommit(true);
+            library.createStatement().execute("begin");
+            lock.executeQuery();
+            library.createStatement().execute("commit");
+            own.createStatement().execute(LOCK);
+        }
+        execute("select 'for update' from item -- for update");
+        execute("delete from item where id in (select id from item for update)");
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aSessionsLockIsReleasedEarlyOnlyAfterAWrite() throws Exception {
+        start(RiskPolicy.WARN);
+        execute("create alias pg_advisory_unlock for 'java.lang.Long.signum'");
+        transactions.begin();
+        execute("select pg_advisory_unlock(1)");
+        execute(INSERT);
+        execute("select 'pg_advisory_unlock(1)', $$release_lock(1)$$ /* release_all_locks() */");
+        assertThat(risks()).isEmpty();
+
+        execute("select PG_ADVISORY_UNLOCK (1)");
+        transactions.commit();
+        assertThat(risks()).containsExactly("lock-released-early:shop");
         assertThat(rows()).isOne();
     }
 
