@@ -107,6 +107,12 @@ public enum RiskKind {
             "A transaction commits after a statement has failed, and Nemcon cannot check that the database has "
                     + "kept the earlier work.",
             "Roll back after an error, or use a database and driver for which Nemcon has an adapter."),
+    /** {@code ignored-failed-write} */
+    IGNORED_FAILED_WRITE(
+            "A transaction commits although one of its writes has failed and was not repeated, so that this "
+                    + "part of its work is missing.",
+            "Let the exception roll the transaction back. If the write is optional, put it into a `NESTED` "
+                    + "transaction or behind a savepoint."),
     /** {@code uncaptured-routine} */
     UNCAPTURED_ROUTINE(
             "In undo mode a routine, trigger or view can write to tables that have no undo log, so that those "

@@ -89,6 +89,7 @@ public final class WorkGate {
     private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
 
     private final AtomicInteger changes = new AtomicInteger();
+    private final FailedWrites failedWrites = new FailedWrites();
 
     /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
     private volatile @Nullable String refusedCommit;
@@ -143,14 +144,21 @@ public final class WorkGate {
             return Optional.of(release);
         }
         String call = refusedCommit;
-        if (call == null || risks == null) {
+        return refusalOf(
+                        RiskKind.LIBRARY_COMMIT,
+                        call == null
+                                ? null
+                                : "A transaction commits although " + call
+                                        + " was refused on a connection that had written")
+                .or(() -> refusalOf(RiskKind.IGNORED_FAILED_WRITE, failedWrites.ignored()));
+    }
+
+    /** @param detail null if the risk does not exist */
+    private Optional<String> refusalOf(RiskKind kind, @Nullable String detail) {
+        if (detail == null || risks == null) {
             return Optional.empty();
         }
-        Risk risk = risks.registry()
-                .report(
-                        RiskKind.LIBRARY_COMMIT,
-                        risks.resource(),
-                        "A transaction commits although " + call + " was refused on a connection that had written");
+        Risk risk = risks.registry().report(kind, risks.resource(), detail);
         return risk.status() == Risk.Status.REFUSED ? Optional.of(risk.message()) : Optional.empty();
     }
 
@@ -343,6 +351,7 @@ public final class WorkGate {
     }
 
     void rolledBackToSavepoint() {
+        failedWrites.onRollbackToSavepoint();
         listener.rolledBackToSavepoint();
     }
 
@@ -483,7 +492,11 @@ public final class WorkGate {
             listener.starting(text);
             result = work.run();
             listener.worked(text.onlyReads());
+            failedWrites.onSuccess(text.sql());
         } catch (SQLException e) {
+            if (changesRows(text)) {
+                failedWrites.onFailure(text.sql(), e);
+            }
             throw failed(text, e);
         }
         if (!text.onlyReads() && RowChanges.isDefinition(text.sql())) {
@@ -501,7 +514,7 @@ public final class WorkGate {
      * updatable result set.
      */
     void beforeChange(SqlText text) throws SQLException {
-        if (!text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()))) {
+        if (changesRows(text)) {
             context.beforeChange();
             catalog.beforeChange(text.sql());
             listener.beforeChange(text);
@@ -510,6 +523,10 @@ public final class WorkGate {
         if (changes.get() > 0 && !text.sql().isEmpty() && LockUse.of(text.sql()) == LockUse.RELEASES) {
             onEarlyRelease();
         }
+    }
+
+    private static boolean changesRows(SqlText text) {
+        return !text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()));
     }
 
     /**

@@ -27,6 +27,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Hashtable;
@@ -262,6 +263,40 @@ class WriteRisksTest {
         writeAndTryToCommit();
         transactions.commit();
         assertThat(risks()).containsExactly("library-commit:shop");
+        assertThat(rows()).isOne();
+    }
+
+    @Test
+    void aTransactionThatIgnoresAFailedWriteDoesNotCommit() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute(INSERT);
+        assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
+
+        assertThatThrownBy(transactions::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void aDuplicateKeyARepeatedWriteAndARestoredSavepointAreNoIgnoredFailures() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        try (Connection connection = source.getConnection();
+                PreparedStatement insert = connection.prepareStatement("insert into item values (?)")) {
+            Savepoint before = connection.setSavepoint();
+            assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
+            connection.rollback(before);
+            insert.setObject(1, null);
+            assertThatThrownBy(insert::execute).isInstanceOf(SQLException.class);
+            insert.setInt(1, 1);
+            insert.execute();
+            assertThatThrownBy(() -> execute(INSERT)).isInstanceOf(SQLException.class);
+        }
+        transactions.commit();
+
+        assertThat(risks()).isEmpty();
         assertThat(rows()).isOne();
     }
 
