@@ -6,6 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
 import org.h2.jdbc.JdbcConnection;
@@ -27,6 +29,12 @@ final class H2Connection extends DelegatingConnection {
      */
     private static final String APPLICATION_NAME =
             "process " + ProcessHandle.current().pid();
+
+    /**
+     * The connections that were not closed because of their prepared branches. H2 closes a connection that is garbage
+     * collected, as these would be once their data source is closed.
+     */
+    private static final Set<H2Connection> KEPT_OPEN = ConcurrentHashMap.newKeySet();
 
     private final XAConnection xaConnection;
     private final Connection handle;
@@ -149,9 +157,11 @@ final class H2Connection extends DelegatingConnection {
     @Override
     public void close() throws SQLException {
         if (holdsPreparedBranch) {
+            KEPT_OPEN.add(this);
             LOG.warn("a connection is kept open, because closing it would roll back its prepared branch");
             return;
         }
+        KEPT_OPEN.remove(this);
         xaConnection.close();
     }
 }
