@@ -149,9 +149,9 @@ class EmbeddedIncidentsIT {
                         endpoint.change("close", id, "alice", "accepted", false).getStatus() == 200);
 
         eventually().ignoreExceptions().untilAsserted(() -> order(3));
+        // The agent rolls the held branch back in the background.
+        eventually().until(() -> PlainSql.number(server.admin(), "SELECT count(*) FROM pg_prepared_xacts") == 0);
         assertThat(items(orders)).containsExactly("3");
-        assertThat(PlainSql.number(server.admin(), "SELECT count(*) FROM pg_prepared_xacts"))
-                .isZero();
     }
 
     private Incident incident(String kind) {
