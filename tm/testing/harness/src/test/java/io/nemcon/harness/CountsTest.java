@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class CountsTest {
 
     @Test
-    void whatAnAppSaysIsWhatTheDemoReads() {
+    void countsAreParsedFromTheirOutputLineAndOtherLinesAreIgnored() {
         Counts counts = Counts.NONE
                 .plus(ObservedOutcome.COMMITTED)
                 .plus(ObservedOutcome.COMMITTED)
