@@ -72,7 +72,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aCopyOfARequestIsNoRepeatedCall() {
+    void retransmittedAdmissionRequestDoesNotCountAsRepeatedCall() {
         CallRequest.Admit request = stock.arrive(1);
 
         assertThat(ask(request)).isEqualTo(joined(1));
@@ -81,14 +81,14 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aWrongKeyLeavesNoTrace() {
+    void wrongJoinKeyIsRefusedAndLeavesNoState() {
         assertThat(ask(new CallRequest.Admit(stock.id, 1, gtrid, key() + 1, startIndex, 1L, true)))
                 .isEqualTo(new CallAnswer.Refused(new Result.NotApplicable()));
         assertThat(leader.isIdle()).isTrue();
     }
 
     @Test
-    void anInstanceLetsAnotherOneInOnlyIfItHasNotWrittenAndServesNoCall() {
+    void instanceReleasesTransactionToAnotherInstanceOnlyIfIdleAndWithoutWrites() {
         stock.serve(1, false);
         stock.calls.arrive(gtrid);
         assertThat(otherStock.serve(2, true)).isEqualTo(new CallAnswer.OtherInstance(stock.id));
@@ -102,7 +102,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aDelayedReleaseDoesNotCoverALaterCall() {
+    void delayedReleaseDoesNotApplyToLaterCall() {
         stock.serve(1, false);
         CallRequest.Release delayed = Objects.requireNonNull(stock.calls.releaseIfUnused(gtrid));
         stock.serve(2, true);
@@ -113,14 +113,14 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void anotherInstanceOfTheCallerServesNoCall() {
+    void callToAnotherInstanceOfCallingServiceIsNotAdmitted() {
         Service otherOrders = new Service(new JoinSecret(51, 5_200), "orders", true);
 
         assertThat(otherOrders.serve(1, false)).isEqualTo(new CallAnswer.OtherInstance(orders.id));
     }
 
     @Test
-    void aNewLeaderKnowsRepeatsAndInstancesOnceAllServicesHaveReported() {
+    void newLeaderDetectsRepeatedCallsAndOtherInstancesOnceAllServicesHaveReported() {
         stock.serve(1, true);
         elect();
 
@@ -137,7 +137,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aReportOfManyCallsComesInPartsAndCountsWithTheLastOne() {
+    void largeReportIsSplitIntoPartsAndCompleteOnlyAfterLastPart() {
         int count = 2 * CallRequest.Report.ITEMS_MAX + 1;
         for (int call = 1; call <= count; call++) {
             stock.serve(call, true);
@@ -157,7 +157,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aTransactionThatBeginsUnderTheNewLeaderWaitsForNoReportAndIsUnknownToTheOldOne() {
+    void transactionBegunUnderNewLeaderNeedsNoReportsAndIsNotAdmittedByOldLeader() {
         AdmittedCalls deposed = leader;
         elect();
         begin(2);
@@ -177,7 +177,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aServiceThatEndsWithoutAReportDoomsTheOlderTransactionsUnderAllLaterLeaders() {
+    void serviceEndingWithoutReportClosesOlderTransactionsToCallsUnderAllLaterLeaders() {
         stock.serve(1, true);
         elect();
         apply(new Command.EndSession(stock.id, EndReason.CLOSED, 0));
@@ -191,7 +191,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aServiceThatHasEndedBeforeTheTransactionOrHasWithdrawnDoomsNothing() {
+    void newLeaderNeedsNoReportFromServiceThatEndedEarlierOrHasWithdrawn() {
         apply(new Command.EndSession(otherStock.id, EndReason.CLOSED, 0));
         begin(2);
         stock.serve(1, true);
@@ -225,7 +225,7 @@ class AdmittedCallsTest {
     }
 
     @Test
-    void aSessionWithWorkCannotWithdraw() {
+    void sessionCannotStopServingCallsUntilItsTransactionsComplete() {
         stock.serve(1, true);
         assertThat(stock.calls.close()).isFalse();
 

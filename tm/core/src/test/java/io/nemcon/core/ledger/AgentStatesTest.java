@@ -46,7 +46,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void anAgentIsToldWhetherItIsRegisteredAndActive() {
+    void agentStateShowsWhetherAgentIsRegisteredAndActive() {
         SessionId first = register(open(SessionKind.CLIENT), NEW);
         SessionId second = register(open(SessionKind.CLIENT), NEW);
 
@@ -61,7 +61,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void anAgentThatRanksFirstInANewVersionIsToldToRegisterAgain() {
+    void higherRankedAgentMustRegisterAgainAfterLedgerVersionUpgrade() {
         SessionId old = register(open(SessionKind.CLIENT), 1);
         SessionId recent = register(open(SessionKind.CLIENT), NEW);
         assertThat(state(recent, ORDERS).registered()).isTrue();
@@ -75,7 +75,7 @@ class AgentStatesTest {
     }
 
     @Test
-    void workWaitsOnlyInResourcesThatHaveAnUnfinishedBranch() {
+    void onlyResourcesWithUnfinishedBranchReportPendingWork() {
         SessionId app = register(open(SessionKind.CLIENT), NEW);
         Gtrid gtrid = new Gtrid(StoryNames.GROUP, StoryNames.INCARNATION, app, 1);
         List<DecidedBranch> branches = List.of(
@@ -94,7 +94,7 @@ class AgentStatesTest {
 
     /** Nodes of older releases search the list from its start at each registration, and all have to agree. */
     @Test
-    void agentsAreInTheOrderThatALinearSearchGives() {
+    void agentOrderMatchesLinearSearchModelUnderRandomRegistrations() {
         Random random = new Random(44);
         List<SessionId> sessions = new ArrayList<>();
         Set<SessionId> standalone = new HashSet<>();

@@ -51,7 +51,7 @@ class AuditTest {
     }
 
     @Test
-    void whatWasDoneAndWhatWasRefusedIsKeptWithItsWords() {
+    void successfulAndRefusedOperatorCommandsAreRecordedWithDetails() {
         formed(LedgerVersions.WITH_AUDIT);
         notes("ann", "member add", "tm4:7650");
         timeMs += 5;
@@ -71,7 +71,7 @@ class AuditTest {
     }
 
     @Test
-    void itIsFilteredByPersonDeedAndTime() {
+    void auditLogIsFilteredByUserActionAndTime() {
         formed(LedgerVersions.WITH_AUDIT);
         notes("ann@db1", "member add", "tm4:7650");
         timeMs += DAY_MS;
@@ -91,7 +91,7 @@ class AuditTest {
 
     /** A node of the release before would come to another state. */
     @Test
-    void beforeItsVersionIsInForceNothingIsKeptAndSnapshotsAreAsBefore() {
+    void olderLedgerVersionRecordsNoAuditAndKeepsSnapshotFormat() {
         formed(LedgerVersions.WITH_AUDIT - 1);
         byte format = LedgerSnapshot.write(ledger)[0];
         says("ann", new OperatorCommand.CloseIncident(7));
@@ -109,7 +109,7 @@ class AuditTest {
 
     /** A client repeats what it got no answer to, and a script may go on for ever. */
     @Test
-    void theSameSaidAgainAtOnceIsOneRow() {
+    void identicalCommandsInQuickSuccessionAreMergedIntoOneRow() {
         formed(LedgerVersions.WITH_AUDIT);
         for (int i = 0; i < 3; i++) {
             says("ann", new OperatorCommand.CloseIncident(7));
@@ -127,7 +127,7 @@ class AuditTest {
 
     /** Or replicas of two releases would differ as soon as one of them refuses in better words. */
     @Test
-    void theWordsOfARefusalAreNoPartOfTheComparedState() {
+    void refusalMessageTextDoesNotAffectStateHash() {
         formed(LedgerVersions.WITH_AUDIT);
         Ledger other = LedgerSnapshot.read(LedgerSnapshot.write(ledger));
         Command.FromOperator command = new Command.FromOperator("ann", "why", new OperatorCommand.CloseIncident(7));
@@ -144,7 +144,7 @@ class AuditTest {
 
     /** Against a list that forgets nothing: the newest rows that are young enough, whatever was said and when. */
     @Test
-    void itKeepsTheNewestThatAreYoungEnoughAndComesThroughSnapshots() {
+    void auditLogKeepsNewestRowsWithinCountAndAgeLimitsAcrossSnapshots() {
         Seeds.each(3, seed -> {
             ledger = new Ledger();
             timeMs = 1_000;
@@ -182,7 +182,7 @@ class AuditTest {
 
     /** Forgetting old sessions forgets old words too, in a group where no operator says anything more. */
     @Test
-    void aYearLaterItIsForgotten() {
+    void auditRowIsPurgedAfterMaximumAge() {
         formed(LedgerVersions.WITH_AUDIT);
         notes("ann", "member add", "tm4:7650");
         timeMs += Limits.AUDIT_AGE_MS_MAX;
@@ -194,7 +194,7 @@ class AuditTest {
     }
 
     @Test
-    void itIsThereAfterARestorationOfTheGroup() {
+    void auditLogSurvivesGroupRestore() {
         formed(LedgerVersions.WITH_AUDIT);
         notes("ann", "backup save", "/backup/a");
         Ledger restored = Restoration.of(LedgerSnapshot.read(LedgerSnapshot.write(ledger)));
@@ -205,7 +205,7 @@ class AuditTest {
 
     /** Everything else in the ledger too, so that the audit stands in its place behind all of it. */
     @Test
-    void aBusyLedgerWithAnAuditComesThroughSnapshots() {
+    void auditLogOfRandomWorkloadSurvivesSnapshots() {
         RandomLog log = new RandomLog(21);
         Ledger straight = new Ledger();
         Ledger restored = new Ledger();

@@ -45,7 +45,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void aLateReportLowersNothing() {
+    void lateReportDoesNotLowerCounter() {
         raise(step(shop, 1, 5));
         raise(step(shop, 1, 4));
         begin(step(shop, 1, 1));
@@ -79,7 +79,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void aRowThatWasReplacedDoesNotComeBack() {
+    void lateReportForReplacedCounterRowIsRejected() {
         begin(step(shop, 2, 2), 1L);
 
         assertThat(begin(step(shop, 1, 1))).isFalse();
@@ -94,7 +94,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void aNewIdReplacesTheCountersOfThatTableOnly() {
+    void newDatabaseIdReplacesOnlyCountersOfSameTable() {
         Counter inOtherSchema = new Counter(open("reports"), TABLE + 1, 5, 0, 7, 1);
         Counter afterSchemaClean = new Counter(billing, TABLE, DATABASE + 1, 0, 2, 1);
 
@@ -105,7 +105,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void stepsFromBeforeALossDoNotCountOnceItsIncidentIsClosed() {
+    void counterValuesFromBeforeDataLossAreDiscardedWhenIncidentIsClosed() {
         Result opened =
                 request(billing, SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, ORDERS, "", "lost"));
         assertThat(begin(step(billing, 2, 1))).isFalse();
@@ -119,7 +119,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void aGroupThatIsRestoredFromABackupExpectsNoRows() {
+    void groupRestoreResetsExpectedCounterValues() {
         ledger = Restoration.of(ledger);
 
         assertThat(counters().ofEndedSessions()).containsExactly(step(shop, 1, 0));
@@ -135,7 +135,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void beyondTheLimitTheOldestStepIsForgotten() {
+    void oldestCounterIsEvictedAtLimit() {
         CommitCounters counters = new CommitCounters();
         for (int i = 1; i <= Counted.COUNTERS_MAX + 1; i++) {
             counters.counted(new Counted(ORDERS, step(new SessionId(i), i, 1), true, List.of()), session -> true);
@@ -147,7 +147,7 @@ class CommitCountersTest {
     }
 
     @Test
-    void olderNodesNeverMeetTheCommand() {
+    void counterReportIsRefusedWhileGroupHasOlderNodes() {
         Command report = new Command.FromSession(
                 new RequestHeader(shop, RequestHeader.IDEMPOTENT, 1, 1),
                 new Counted(ORDERS, step(shop, 1, 2), false, List.of()));

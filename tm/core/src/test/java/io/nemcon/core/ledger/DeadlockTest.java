@@ -63,12 +63,12 @@ class DeadlockTest {
     }
 
     @Test
-    void whoeverGetsInLineAtTheEndOfALongChainIsNotHeldUpByIt() {
+    void newWaiterAtEndOfLongWaitChainNeedsFewSearchSteps() {
         assertThat(looksOfChain(links())).isLessThan(100);
     }
 
     @Test
-    void whoeverGetsInLineInFrontOfALongChainIsNotHeldUpByIt() {
+    void newWaiterAtFrontOfLongWaitChainNeedsFewSearchSteps() {
         List<Integer> links = links();
         Collections.reverse(links);
         assertThat(looksOfChain(links)).isLessThan(100);
@@ -92,7 +92,7 @@ class DeadlockTest {
     }
 
     @Test
-    void whoeverClaimsAgainInTheMiddleOfALongChainIsNotHeldUpByIt() {
+    void repeatedClaimInMiddleOfLongWaitChainNeedsFewSearchSteps() {
         looksOfChain(links());
         LedgerClaim middle = waitOf(2_500);
         for (int again = 0; again < 10; again++) {
@@ -104,7 +104,7 @@ class DeadlockTest {
 
     /** Links begin to wait in any order: chains grow together, and each time the shorter one is walked along. */
     @Test
-    void longChainsThatGrowTogetherAreWalkedAlongOnceOnly() {
+    void mergingWaitChainsInRandomOrderNeedsLinearNumberOfSearchSteps() {
         List<Integer> links = links();
         links.forEach(link -> claim(link, link));
         Collections.shuffle(links, new Random(7));
@@ -117,7 +117,7 @@ class DeadlockTest {
 
     /** One chain behind it, two ahead, in whose order it finds its place once. */
     @Test
-    void whoeverWaitsForOneAndThenForAnotherOfTwoLongChainsWalksAlongNeitherAgain() {
+    void waiterAlternatingBetweenTwoLongChainsTraversesNeitherAgain() {
         looksOfChain(links());
         for (int link = 6_000; link < 9_000; link++) {
             claim(link, link);
@@ -135,7 +135,7 @@ class DeadlockTest {
     }
 
     @Test
-    void whoeverIsWaitedForAndGetsInLineForALockOfManyReadersIsNotHeldUpByThoseInLine() {
+    void lockHolderQueuingBehindManyReadersAndWritersNeedsFewSearchSteps() {
         LockWant shared = LockWant.shared(new LockName("lock 0"));
         for (int thread = 1; thread <= 5_000; thread++) {
             claim(SESSION, thread, 0, List.of(shared));
@@ -152,7 +152,7 @@ class DeadlockTest {
     }
 
     @Test
-    void afterARestartTheOrderOfALongChainIsFoundInOneWalk() {
+    void longWaitChainIsTraversedOnlyOnceAfterRestart() {
         looksOfChain(links());
         restart();
 
@@ -165,7 +165,7 @@ class DeadlockTest {
     }
 
     @Test
-    void aCircleThatClosesAfterARestartIsFoundInWhateverOrderItsThreadsBeganToWait() {
+    void cycleClosedAfterRestartIsDetectedRegardlessOfWaitOrder() {
         Seeds.each(50, seed -> {
             claims.clear();
             locks = new LockTable(claim -> {}, lock -> {}, (lock, leader) -> {});
@@ -193,7 +193,7 @@ class DeadlockTest {
     }
 
     @Test
-    void aThreadOfWhichNobodyWantsAnythingIsNotHeldUpByALongQueue() {
+    void threadThatBlocksNobodyNeedsFewSearchStepsBehindLongQueue() {
         claim(0, 0);
         for (int thread = 1; thread < 5_000; thread++) {
             claim(thread, thread);
@@ -202,7 +202,7 @@ class DeadlockTest {
     }
 
     @Test
-    void theLastLinkOfALongCircleIsTold() {
+    void claimThatClosesLongCycleGetsDescriptionOfWholeCycle() {
         List<Integer> links = links();
         looksOfChain(links);
 
@@ -216,7 +216,7 @@ class DeadlockTest {
      * What is told is kept with its request and a part of the state, so every word must be the same at every replica.
      */
     @Test
-    void itFindsWhatTheFirstReleaseFindsInTheSameWords() {
+    void detectsSameDeadlocksWithSameMessagesAsFirstRelease() {
         int[] found = new int[2];
         Seeds.each(24, seed -> {
             claims.clear();

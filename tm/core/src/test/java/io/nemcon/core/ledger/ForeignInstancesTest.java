@@ -52,7 +52,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void readersAndWatchersSeeAForeignInstanceComeChangeAndGo() {
+    void readersAndWatchersSeeForeignInstanceAddedChangedAndRemoved() {
         assertThat(put(FOREIGN)).isEqualTo(new Result.Done());
         RegisteredInstance first =
                 new RegisteredInstance(FOREIGN, new SessionId(1), false, ledger.timeMs(), ledger.index());
@@ -72,7 +72,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void aRepeatedUpdateTellsWatchersNothing() {
+    void repeatedUpdateDoesNotNotifyWatchers() {
         put(FOREIGN);
         assertThat(put(FOREIGN)).isEqualTo(new Result.Done());
         assertThat(changes).isEmpty();
@@ -82,7 +82,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void anUpdateNeitherReplacesNorRemovesTheInstanceOfASessionAndGoesOnWithTheOthers() {
+    void foreignUpdateSkipsInstanceOwnedBySessionAndAppliesTheRest() {
         send(new RegistryCommand.Register(OWN, ++number));
         Instance other = instance("b", "foreign:2", Map.of());
 
@@ -125,7 +125,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void foreignInstancesDoNotLetMoreOfAServiceExpire() {
+    void foreignInstancesDoNotRaiseMassExpiryLimitOfService() {
         put(IntStream.range(0, 100)
                 .mapToObj(i -> instance("foreign" + i, "foreign:1", Map.of()))
                 .toArray(Instance[]::new));
@@ -148,7 +148,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void atTheLimitOfBytesAnInstanceMayShrinkButNoneMayComeOrGrow() {
+    void atByteLimitInstanceMayShrinkButNotGrowOrBeAdded() {
         Map<String, String> large = Map.of("k", "v".repeat(4_000));
         int fit = Limits.FOREIGN_BYTES_MAX / ForeignInstances.bytesOf(instance("1000", "foreign:1", large));
         List<Instance> all = IntStream.rangeClosed(1_000, 1_000 + fit)
@@ -196,7 +196,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void aDocumentIsKeptInSnapshotsAndARestoreAndItsChangeIsAChangeOfTheService() {
+    void instanceDocumentSurvivesSnapshotAndRestoreAndItsUpdateChangesService() {
         apply(withDocument(Source.CONSUL, FOREIGN, "first"));
         long before = ledger.index();
         apply(withDocument(Source.CONSUL, FOREIGN, "first"));
@@ -228,7 +228,7 @@ class ForeignInstancesTest {
     }
 
     @Test
-    void aForeignInstanceWithATtlIsNoCommand() {
+    void commandWithForeignInstanceThatHasTtlIsRejected() {
         Instance withTtl = new Instance(FOREIGN.key(), "h:1", 1, "", List.of(), Map.of(), Health.UP, Life.TTL, 1_000);
         assertThatThrownBy(() -> putting(withTtl)).hasMessageContaining("can't have a ttl");
     }

@@ -153,7 +153,7 @@ class HeldBranchesTest {
     }
 
     @Test
-    void newEvidenceReplacesTheOld() {
+    void newEvidenceReplacesOldEvidenceInHeldBranchIncident() {
         start();
         Gtrid tx = finished(1);
         restored(ORDERS);
@@ -183,7 +183,7 @@ class HeldBranchesTest {
     }
 
     @Test
-    void aFullScanClosesTheIncidentOfABranchThatANewerStateHasCommitted() {
+    void fullScanClosesIncidentOfHeldBranchThatIsNoLongerPrepared() {
         start();
         Gtrid tx = finished(1);
         long restore = restored(ORDERS);
@@ -216,7 +216,7 @@ class HeldBranchesTest {
     }
 
     @Test
-    void onlyAnOpenRestoreIncidentTakesADeclaration() {
+    void restoreCanBeDeclaredOnlyForOpenRestoreIncident() {
         start();
         Gtrid tx = finished(1);
         long restore = restored(ORDERS);
@@ -230,7 +230,7 @@ class HeldBranchesTest {
     }
 
     @Test
-    void aLastResourceCommitThatWasLearnedWithoutItsBranchesIsNoSignOfARestore() {
+    void lastResourceCommitReportedWithoutBranchListDoesNotIndicateRestore() {
         start();
         request(new DeciderCommand.Settled(STOCK, List.of(gtrid(1)), List.of()));
         request(new DeciderCommand.Committed(
@@ -241,7 +241,7 @@ class HeldBranchesTest {
     }
 
     @Test
-    void aLastResourceCommitThatAnEarlierVersionHasLearnedIsNoSignOfARestore() {
+    void lastResourceCommitRecordedUnderOlderLedgerVersionDoesNotIndicateRestore() {
         start(LedgerVersions.WITH_HELD_BRANCHES - 1);
         request(new DeciderCommand.Settled(STOCK, List.of(gtrid(1)), List.of()));
 

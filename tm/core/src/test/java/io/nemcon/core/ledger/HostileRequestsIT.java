@@ -26,19 +26,19 @@ import org.junit.jupiter.api.Test;
 class HostileRequestsIT {
 
     @Test
-    void nothingThatAClientAsksStopsTheLedger() {
+    void randomClientRequestsNeverCrashLedger() {
         Seeds.each(40, seed -> play(seed, 1_500));
     }
 
     @Test
     @Tag("release")
-    void nothingThatAClientAsksStopsTheLedgerForLong() {
+    void randomClientRequestsNeverCrashLedgerInLongRuns() {
         Seeds.each(60, seed -> play(10_000 + seed, 6_000));
     }
 
     /** Each is kept, so that a claim that comes late is not carried out. */
     @Test
-    void howeverManyClaimsAreReleasedThatNeverCameTheStateCanBeReadBack() {
+    void snapshotStaysReadableAfterReleaseOfManyUnknownClaims() {
         Ledger ledger = new Ledger();
         ledger.apply(1, 1, new Entry(1_000, List.of(new Command.FormGroup(StoryNames.GROUP, StoryNames.INCARNATION))));
         Command opening = new Command.OpenSession(1, 1, SessionKind.CLIENT, "app", 10_000);

@@ -84,7 +84,7 @@ class JoinKeysTest {
     }
 
     @Test
-    void theSecretSurvivesAClientThatCountsItsSessionKeyUp() {
+    void joinKeyStaysValidWhenClientIncrementsItsSessionKey() {
         Command.OpenSession first = OF_ORDERS.openSession(SessionKind.CLIENT, "orders", TTL_MS);
         raiseVersion();
         openApplications();

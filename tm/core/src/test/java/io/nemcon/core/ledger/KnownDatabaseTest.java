@@ -42,7 +42,7 @@ class KnownDatabaseTest {
     }
 
     @Test
-    void aResourceIsTheDatabaseThatWasMadeKnownFirst() {
+    void resourceStaysBoundToFirstReportedDatabaseUnlessItMoved() {
         assertThat(recognize(shop, "7001/16384", "")).as("no agent yet").isInstanceOf(Result.NotApplicable.class);
         apply(request(shop, new SessionCommand.RegisterAgent(STOCK, 1)));
 
@@ -59,7 +59,7 @@ class KnownDatabaseTest {
     }
 
     @Test
-    void aSnapshotHasIt() {
+    void databaseIdentitySurvivesSnapshot() {
         apply(new Command.RaiseVersion(LedgerVersions.WITH_DATABASES));
         apply(request(shop, new SessionCommand.RegisterAgent(STOCK, 1)));
         assertThat(LedgerSnapshot.write(ledger)[0]).as("while there is none").isEqualTo((byte) 7);
@@ -73,7 +73,7 @@ class KnownDatabaseTest {
     }
 
     @Test
-    void aResourceThatWasTakenOutIsFreeForAnotherDatabase() {
+    void removedResourceNameCanBeReusedForAnotherDatabase() {
         apply(request(shop, new SessionCommand.RegisterAgent(STOCK, 1)));
         recognize(shop, "7001/16384", "");
         apply(new Command.EndSession(shop, EndReason.CLOSED, 1));
@@ -85,7 +85,7 @@ class KnownDatabaseTest {
 
     /** An old node reads no number in such a witness, so a new one must not either while both are there. */
     @Test
-    void aWitnessWithATimelineIsANumberFromTheSecondVersionOn() {
+    void commitMarkerWithTimelineRaisesHighWaterMarkFromLedgerVersionTwo() {
         apply(request(shop, new SessionCommand.RegisterAgent(STOCK, 1)));
         commit(1, "1000/2");
         assertThat(mark()).isZero();
@@ -99,7 +99,7 @@ class KnownDatabaseTest {
 
     /** Old agents understand nothing else. */
     @Test
-    void agentsAreToldTheNumberAloneAndAllOfItWhereTheyAskForTheTransaction() {
+    void commitMarkerOmitsTimelineInUnfinishedListButKeepsItInTransactionDetail() {
         apply(request(shop, new SessionCommand.RegisterAgent(STOCK, 1)));
         commit(1, "1000/2");
 
@@ -112,7 +112,7 @@ class KnownDatabaseTest {
     }
 
     @Test
-    void whoReportedADatabaseAsSetBackIsInTheEvidence() {
+    void restoreIncidentEvidenceNamesReportingSession() {
         SessionCommand.OpenIncident report =
                 new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, STOCK, "", "950 after 1000");
         apply(request(billing, report));

@@ -42,7 +42,7 @@ class LedgerAnswersTest {
     }
 
     @Test
-    void itCountsWhatThereIs() {
+    void countsSessionsUnfinishedTransactionsCommitsAndIncidents() {
         assertThat(ledger.counts()).isEqualTo(new Ledger.Counts(1, 0, 0, 0));
         SessionId other = open(2);
         commit(1, 0);
@@ -61,7 +61,7 @@ class LedgerAnswersTest {
     }
 
     @Test
-    void itTellsWhereItIs() {
+    void exposesGroupIndexTimeHashAndLiveSessions() {
         assertThat(ledger.group()).isEqualTo(StoryNames.GROUP);
         assertThat(ledger.incarnation()).isEqualTo(StoryNames.INCARNATION);
         assertThat(ledger.index()).isEqualTo(2);
@@ -79,7 +79,7 @@ class LedgerAnswersTest {
      * With more in doubt than an answer holds, the agent is told of the oldest, and of the others when those are done.
      */
     @Test
-    void anAnswerHoldsTheOldestUnfinishedBranches() {
+    void unfinishedQueryReturnsOldestBranchesUpToRowLimit() {
         int transactions = AnswerCodec.ROWS_MAX / CommandCodec.BRANCHES_MAX + 1;
         for (int sequence = 1; sequence <= transactions; sequence++) {
             commit(sequence, CommandCodec.BRANCHES_MAX);

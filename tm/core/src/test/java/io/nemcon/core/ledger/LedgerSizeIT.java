@@ -38,7 +38,7 @@ class LedgerSizeIT {
     private final List<SessionId> sessions = new ArrayList<>();
 
     @Test
-    void allCommittedTakeAFewBytes() {
+    void snapshotStaysTinyIfAllTransactionsCommit() {
         open(4);
         run(1, 0);
         assertThat(snapshotBytes()).isLessThan(1_500);
@@ -47,7 +47,7 @@ class LedgerSizeIT {
     }
 
     @Test
-    void withEveryThirdAbortedTheyTakeLessThanTwoBitsEach() {
+    void snapshotNeedsUnderTwoBitsPerTransactionIfEveryThirdAborts() {
         open(4);
         run(1, 3);
         assertThat(snapshotBytes()).isLessThan(TRANSACTIONS / 4);
@@ -61,7 +61,7 @@ class LedgerSizeIT {
 
     /** One in forty needs the group, the others commit in one phase and are never heard of. */
     @Test
-    void sparseOnesTakeLessThanThreeBytesEach() {
+    void snapshotNeedsUnderThreeBytesPerTransactionForSparseSequenceNumbers() {
         open(8);
         run(40, 0);
         assertThat(snapshotBytes()).isLessThan(3 * TRANSACTIONS);

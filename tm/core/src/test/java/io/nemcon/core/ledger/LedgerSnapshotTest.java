@@ -31,7 +31,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void aStateThatWentThroughSnapshotsIsTheSameState() {
+    void ledgerRestoredFromSnapshotsMatchesLedgerWithoutSnapshots() {
         RandomLog log = new RandomLog(5);
         Ledger straight = new Ledger();
         Ledger restored = new Ledger();
@@ -58,7 +58,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void anyBitThatFlippedIsNoticed() {
+    void everySingleBitFlipIsDetected() {
         byte[] good = snapshot(11, 120);
         for (int bit = 0; bit < good.length * 8; bit++) {
             byte[] bad = good.clone();
@@ -68,7 +68,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void bytesMissingOrAddedAreNoticed() {
+    void truncatedOrExtendedSnapshotIsRejected() {
         byte[] good = snapshot(12, 100);
         for (int length = 0; length < good.length; length++) {
             assertRefused(Arrays.copyOf(good, length), "cut to " + length);
@@ -77,7 +77,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void manyWrongBytesAreNoticedAndAskForNoMemory() {
+    void randomlyCorruptedByteRangesAreRejected() {
         byte[] good = snapshot(13, 150);
         Random random = new Random(13);
         for (int i = 0; i < 2_000; i++) {
@@ -93,7 +93,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void aSnapshotOfAnotherFormatIsRefusedInWords() {
+    void snapshotOfNewerFormatIsRejectedWithUpgradeAdvice() {
         byte[] newer = snapshot(14, 10);
         newer[0] = LedgerSnapshot.FORMAT_VERSION + 1;
         assertThatThrownBy(() -> LedgerSnapshot.read(newer))
@@ -103,7 +103,7 @@ class LedgerSnapshotTest {
 
     /** So that a group can be upgraded node by node as long as nobody joins anything. */
     @Test
-    void aLedgerWithoutJoinsIsWrittenAsItAlwaysWas() {
+    void ledgerWithoutJoinsKeepsOriginalSnapshotFormat() {
         Ledger ledger = new Ledger();
         ledger.apply(1, 1, new Entry(5, List.of(new Command.FormGroup(StoryNames.GROUP, 1))));
         assertThat(LedgerSnapshot.write(ledger)[0]).isEqualTo((byte) 2);
@@ -113,7 +113,7 @@ class LedgerSnapshotTest {
 
     /** So that the first release can read what a later one writes while nodes of both are there. */
     @Test
-    void theVersionIsWrittenOnceOneWasRaised() {
+    void raisedLedgerVersionSurvivesSnapshot() {
         Ledger ledger = new Ledger();
         ledger.apply(1, 1, new Entry(5, List.of(new Command.FormGroup(StoryNames.GROUP, 1))));
         assertThat(LedgerSnapshot.write(ledger)[0]).isEqualTo((byte) 2);
@@ -132,7 +132,7 @@ class LedgerSnapshotTest {
      * none.
      */
     @Test
-    void announcementsAreWrittenWhereThereAreAny() {
+    void announcementsRaiseSnapshotFormatAndSurviveSnapshot() {
         Ledger ledger = new Ledger();
         ledger.apply(
                 1, 1, new Entry(5, List.of(new Command.FormGroup(StoryNames.GROUP, 1), new Command.RaiseVersion(2))));
@@ -151,7 +151,7 @@ class LedgerSnapshotTest {
 
     /** No damage, for its checksum is right: another version wrote it, or this one reads it wrongly. */
     @Test
-    void aStateThatIsReadBackAsAnotherIsRefused() {
+    void snapshotWhoseStateDoesNotMatchItsHashIsRejected() {
         RandomLog log = new RandomLog(15);
         Ledger ledger = new Ledger();
         for (int i = 0; i < 40; i++) {
@@ -169,7 +169,7 @@ class LedgerSnapshotTest {
     }
 
     @Test
-    void bytesBehindTheHashAreRefused() {
+    void trailingBytesAfterHashAreRejected() {
         byte[] good = LedgerSnapshot.write(new Ledger());
         assertThatThrownBy(() -> LedgerSnapshot.read(closed(Arrays.copyOf(good, good.length + 1))))
                 .isInstanceOf(MalformedBytesException.class)

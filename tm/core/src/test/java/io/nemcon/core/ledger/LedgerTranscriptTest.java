@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestFactory;
 class LedgerTranscriptTest {
 
     @TestFactory
-    Stream<DynamicTest> stories() {
+    Stream<DynamicTest> ledgerOutputMatchesTranscripts() {
         return Transcript.tests("ledger", LedgerScript::new);
     }
 }

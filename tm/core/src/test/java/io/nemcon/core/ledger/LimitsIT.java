@@ -53,7 +53,7 @@ class LimitsIT {
     }
 
     @Test
-    void sessions() {
+    void liveSessionsAreLimited() {
         applyAll(Limits.SESSIONS_ALIVE_MAX - 1, i -> open(i + 1));
         assertThat(refusal(open(-1))).contains("sessionsAliveMax of 100000");
         assertThat(apply(open(0))).isEqualTo(new Result.SessionOpened(app));
@@ -63,7 +63,7 @@ class LimitsIT {
     }
 
     @Test
-    void instancesOfServicesNotCountingForeignOnes() {
+    void serviceInstancesAreLimitedSeparatelyFromForeignInstances() {
         applyAll(Limits.FOREIGN_INSTANCES_MAX, LimitsIT::foreign);
         assertThat(refusal(foreign(-1))).contains("foreignInstancesMax of 10000");
         applyAll(20, i -> open(i + 1));
@@ -113,7 +113,7 @@ class LimitsIT {
     }
 
     @Test
-    void resources() {
+    void numberOfResourcesIsLimited() {
         applyAll(
                 Limits.RESOURCES_MAX, i -> request(0, new SessionCommand.RegisterAgent(new ResourceName("db" + i), 1)));
         assertThat(refusal(request(0, new SessionCommand.RegisterAgent(ORDERS, 1))))
@@ -124,7 +124,7 @@ class LimitsIT {
     }
 
     @Test
-    void agentsOfAResource() {
+    void agentsPerResourceAreLimited() {
         applyAll(Limits.AGENTS_PER_RESOURCE_MAX + 1, i -> open(i + 1));
         List<SessionId> agents =
                 ledger.aliveSessions().stream().map(Answer.SessionInfo::session).toList();
@@ -140,7 +140,7 @@ class LimitsIT {
     }
 
     @Test
-    void incidents() {
+    void openIncidentsAreLimited() {
         IntFunction<Command> incident =
                 i -> request(0, new SessionCommand.OpenIncident(IncidentKind.LOST_BRANCH, ORDERS, "b" + i, ""));
         applyAll(Limits.INCIDENTS_OPEN_MAX, incident);
@@ -150,7 +150,7 @@ class LimitsIT {
     }
 
     @Test
-    void closedIncidentsMakeRoomForEachOther() {
+    void oldestClosedIncidentIsEvictedAtLimit() {
         applyAll(Limits.INCIDENTS_CLOSED_MAX + 1, i -> incident("b" + i));
         long first = idOf("b1");
         apply(close(first));
@@ -178,7 +178,7 @@ class LimitsIT {
     }
 
     @Test
-    void resolutions() {
+    void operatorResolutionsAreLimited() {
         applyAll(Limits.RESOLUTIONS_MAX, i -> rollBack(i + 1));
         assertThat(refusal(rollBack(Limits.RESOLUTIONS_MAX + 1))).contains("resolutionsMax of 100000");
         assertThat(apply(rollBack(7))).isEqualTo(new Result.Decided(Outcome.ABORTED, Reason.OPERATOR));
@@ -190,7 +190,7 @@ class LimitsIT {
     }
 
     @Test
-    void rowsOfAPage() {
+    void rowsPerPageAreLimited() {
         applyAll(Query.PAGE_ROWS_MAX + 1, i -> incident("b" + i));
         Answer.Incidents page = (Answer.Incidents) ledger.answer(Query.Incidents.open());
         assertThat(page.incidents()).hasSize(Query.PAGE_ROWS_MAX);
@@ -204,7 +204,7 @@ class LimitsIT {
     }
 
     @Test
-    void wordsOfAnOperator() {
+    void operatorNameAndReasonAreValidated() {
         OperatorCommand body = new OperatorCommand.CloseIncident(1);
         assertThatThrownBy(() -> new Command.FromOperator("ann", " ", body)).hasMessage("the reason is empty");
         assertThatThrownBy(() -> new Command.FromOperator("ann", "x".repeat(501), body))
@@ -215,7 +215,7 @@ class LimitsIT {
     }
 
     @Test
-    void resultsThatNobodyAcknowledges() {
+    void unacknowledgedResultsPerSessionAreLimited() {
         IntFunction<Command> register = i -> request(i + 1, new SessionCommand.RegisterAgent(ORDERS, 1));
         applyAll(Limits.RESULTS_PER_SESSION_MAX, register);
         assertThat(refusal(register.apply(Limits.RESULTS_PER_SESSION_MAX)))
@@ -227,7 +227,7 @@ class LimitsIT {
 
     /** The word that makes room comes with the request that needs it. */
     @Test
-    void aRequestThatAcknowledgesMakesItsOwnRoom() {
+    void requestThatAcknowledgesEarlierResultsIsAcceptedAtResultLimit() {
         SessionCommand register = new SessionCommand.RegisterAgent(ORDERS, 1);
         applyAll(Limits.RESULTS_PER_SESSION_MAX, i -> request(i + 1, register));
         RequestHeader acknowledging =
@@ -236,7 +236,7 @@ class LimitsIT {
     }
 
     @Test
-    void branchesOfATransaction() {
+    void branchesPerTransactionAreLimited() {
         assertThat(refusal(commit(1, CommandCodec.BRANCHES_MAX + 1))).contains("branchesMax of 256");
         assertThat(ledger.outcome(gtrid(1))).isEqualTo(Outcome.PENDING);
         assertThat(apply(commit(1, CommandCodec.BRANCHES_MAX)))
@@ -248,7 +248,7 @@ class LimitsIT {
 
     /** COMMIT is refused by its limit; ABORT never is, or what is prepared would stay so for good. */
     @Test
-    void unfinishedTransactions() {
+    void unfinishedTransactionLimitRefusesCommitsButNotAborts() {
         List<DecidedBranch> branches = List.of(new DecidedBranch(ORDERS, 0, Witness.NONE));
         applyAll(Limits.UNFINISHED_TRANSACTIONS_MAX, i -> decide(i + 1, Decision.COMMIT, branches));
         long next = Limits.UNFINISHED_TRANSACTIONS_MAX + 1L;
@@ -273,7 +273,7 @@ class LimitsIT {
     }
 
     @Test
-    void theTtlOfASession() {
+    void sessionTtlMustBeWithinLimits() {
         assertThat(refusal(openFor(Limits.SESSION_TTL_MS_MIN - 1))).contains("99 ms", "sessionTtlMsMin of 100");
         assertThat(refusal(openFor(Limits.SESSION_TTL_MS_MAX + 1)))
                 .contains("3600001 ms", "sessionTtlMsMax of 3600000");

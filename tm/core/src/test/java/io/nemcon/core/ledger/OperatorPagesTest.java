@@ -39,7 +39,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void resourcesComeByTheirNames() {
+    void resourcesArePagedInNameOrder() {
         List.of("stock", "audit", "orders").forEach(name -> say("app serves " + name));
         assertPage(resources(null, 2), true, "audit", "orders");
         assertPage(resources(null, 3), false, "audit", "orders", "stock");
@@ -49,7 +49,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void oneResourceIsAskedForByItsName() {
+    void singleResourceIsQueriedByName() {
         say("app serves orders");
         say("app serves stock");
         assertPage(ledger.answer(new Query.Resource(new ResourceName("stock"))), false, "stock");
@@ -57,7 +57,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void ofVeryManyAgentsTheFirstAreShownAndAllAreCounted() {
+    void resourceRowListsFirstAgentsAndCountsAll() {
         IntStream.rangeClosed(0, ResourceRow.AGENTS_SHOWN_MAX).forEach(i -> {
             say("open agent" + i);
             say("agent" + i + " serves orders");
@@ -69,7 +69,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void oneIncidentIsAskedForByItsNumber() {
+    void singleIncidentIsQueriedByNumber() {
         say("app reports LOST_BRANCH orders app.1/orders#0 gone");
         say("app reports LOST_BRANCH stock app.1/stock#1 gone too");
         List<IncidentInfo> all = ((Answer.Incidents) ledger.answer(Query.Incidents.open())).incidents();
@@ -98,7 +98,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void aPageOfWhatOnlyAPersonCanDecideSaysWhetherThereIsMore() {
+    void fullPageOfForgottenTransactionsSaysWhetherThereIsMore() {
         for (int i = 1; i <= 3; i++) {
             say("app reports FORGOTTEN_BRANCH orders app." + i + "@9/orders#0 old");
         }
@@ -112,7 +112,7 @@ class OperatorPagesTest {
      * does.
      */
     @Test
-    void transactionsThatOnlyAPersonCanDecideHaveTheirPlaceAmongTheOthers() {
+    void forgottenTransactionsArePagedInOrderWithOtherTransactions() {
         say("app decide app.1 COMMIT orders");
         say("app reports FORGOTTEN_BRANCH orders app.7@9/orders#0 old");
         say("app decide app.2 COMMIT orders");
@@ -127,7 +127,7 @@ class OperatorPagesTest {
 
     /** They have one place, where the next page could not begin. */
     @Test
-    void transactionsOfOneCommandAreOnOnePageHoweverMany() {
+    void transactionsOfOneCommandStayOnOnePageEvenBeyondPageSize() {
         say("app decide app.1 COMMIT orders");
         List<CommittedThere> together = IntStream.rangeClosed(2, 9)
                 .mapToObj(i -> new CommittedThere(cast.gtrid("app." + i), StoryNames.branches("orders")))
@@ -172,7 +172,7 @@ class OperatorPagesTest {
     }
 
     @Test
-    void awaitedLocksAreThoseThatSomebodyWaitsFor() {
+    void awaitedLocksQueryListsLocksWithWaitersExceptElections() {
         say("open other");
         lock("app", 1, "a");
         lock("app", 2, "b");

@@ -142,7 +142,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void anUnfinishedTransactionKeepsTheOutcomes() {
+    void unfinishedTransactionBlocksPruning() {
         commit(3, new DecidedBranch(ORDERS, 1, Witness.NONE));
         expire();
         scanAll();
@@ -154,7 +154,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void aQuestionToALastResourceKeepsTheOutcomes() {
+    void pendingQueryToLastResourceBlocksPruning() {
         request(new DeciderCommand.DecidesIn(List.of(STOCK)));
         expire();
         request(new DeciderCommand.Settle(ORDERS, List.of(tx(2))));
@@ -171,7 +171,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void aRestoredDatabaseKeepsTheOutcomesUntilItIsAcceptedAndScannedAgain() {
+    void restoredDatabaseBlocksPruningUntilAcceptedAndScannedAgain() {
         expire();
         long incident = open(IncidentKind.RESOURCE_SET_BACK, "");
         scanAll();
@@ -200,7 +200,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void aRetentionTimeThatWasRaisedCountsForExpiredOutcomesToo() {
+    void increasedRetentionTimeAlsoAppliesToAlreadyExpiredOutcomes() {
         expire();
         request(new SessionCommand.Scanned(ORDERS, ledger.index()));
         request(new SessionCommand.Scanned(STOCK, ledger.index()));
@@ -225,7 +225,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void theLeaderIsAskedForAnEntryOnlyWhenThereIsSomethingToDo() {
+    void ledgerRequestsPruningEntryOnlyWhenPruningCanProgress() {
         assertThat(ledger.hasOutcomesToPrune(RETENTION_MS)).isFalse();
         watermark = BLOCK;
         commit(BLOCK);
@@ -258,7 +258,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void aCapturedSnapshotStaysAsItIsWhileTheLedgerGoesOn() {
+    void capturedSnapshotIsUnaffectedByLaterLedgerChanges() {
         expire();
         long hash = ledger.hash();
         ByteChunks snapshot = LedgerSnapshot.capture(ledger);
@@ -290,7 +290,7 @@ class OutcomePruningTest {
     }
 
     @Test
-    void overMonthsOfWorkAnOutcomeIsRightOrOldAndForgotten() {
+    void overMonthsOfRandomWorkEveryOutcomeIsCorrectOrExpiredAndForgotten() {
         Seeds.each(5, this::workForMonths);
     }
 

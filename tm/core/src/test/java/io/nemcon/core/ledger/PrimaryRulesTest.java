@@ -52,7 +52,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void aCopyStaysRefusedAfterProductionHasEnded() {
+    void copyStaysRefusedAfterAgentOfPrimaryHasUnregistered() {
         refuseSecond();
         request(
                 production,
@@ -81,7 +81,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void aLookFromBeforeTheCandidateProvesNothing() {
+    void agentReportFromBeforeCandidateAppearedIsIgnored() {
         long before = servers().version();
         found(newcomer, SECOND, CLAIM);
 
@@ -103,7 +103,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void theAnswersOfASilentAgentCountOnlyAfterItHasLearnedOfTheChange() {
+    void reportsOfUnresponsiveAgentAreRefusedUntilItLearnsOfPrimaryChange() {
         SessionCommand answer = new DeciderCommand.Settled(ORDERS, List.of(), List.of());
         replaceWhileProductionIsSilent();
 
@@ -120,7 +120,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void aFormerPrimaryThatAcceptsWritesBesideThePresentOneSuspendsTheResource() {
+    void formerPrimaryAcceptingWritesAlongsideCurrentPrimarySuspendsResource() {
         replaceWhileProductionIsSilent();
         register(newcomer, ORDERS);
 
@@ -173,7 +173,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void aStandaloneAgentWithAnotherNameForTheSameDatabaseIsFoundAndOneOfACloneIsNot() {
+    void agentsOtherNameForSameDatabaseIsReportedAsAliasButCloneIsNot() {
         SessionId agent = open("agent", SessionKind.AGENT);
         request(production, new SessionCommand.Recognize(ORDERS, "MySQL at db1?user=shop, number 7", ""));
         Map.of("order", FIRST, "clone", SECOND).forEach((text, server) -> {
@@ -189,7 +189,7 @@ class PrimaryRulesTest {
     }
 
     @Test
-    void olderNodesNeverMeetTheseCommands() {
+    void primaryCommandsAreRefusedWhileGroupHasOlderNodes() {
         Command report = new Command.FromSession(
                 new RequestHeader(production, RequestHeader.IDEMPOTENT, 1, 1),
                 new ServerFound(ORDERS, FIRST, 0, CLAIM));

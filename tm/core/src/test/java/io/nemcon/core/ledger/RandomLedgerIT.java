@@ -45,7 +45,7 @@ class RandomLedgerIT {
             List.of(new ResourceName("orders"), new ResourceName("stock"), new ResourceName("audit"));
 
     @Test
-    void ledgerAnswersAsTheWholeHistoryDoes() {
+    void ledgerMatchesFullHistoryModelForRandomLogs() {
         Set<String> seen = new TreeSet<>();
         Seeds.each(12, seed -> new Run(seed, seen).play());
         if (Long.getLong("nemcon.seed") == null) {

@@ -48,7 +48,7 @@ class RandomLocksTest {
     private static final ResourceName ORDERS = new ResourceName("orders");
 
     @Test
-    void whatMustHoldOfLocksHolds() {
+    void lockInvariantsHoldForRandomLogs() {
         Set<String> seen = new TreeSet<>();
         Seeds.each(60, seed -> new Run(seed, seen).play());
         if (Long.getLong("nemcon.seed") == null) {

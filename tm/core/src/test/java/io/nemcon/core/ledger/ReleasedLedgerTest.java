@@ -61,7 +61,7 @@ class ReleasedLedgerTest {
     }
 
     @Test
-    void theLedgerStillHasEveryTextThatItWasReleasedWith() throws IOException {
+    void releasedStringLiteralsAreUnchangedInLedgerSources() throws IOException {
         StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.list(SOURCES)) {
             for (Path file : files.toList()) {

@@ -60,7 +60,7 @@ class RestorationTest {
 
     /** Whether it was committed since is not known, and who would report it? A person decides what is found of it. */
     @Test
-    void aLockThatWasKeptForAnUndecidedTransactionIsFree() {
+    void restoreReleasesLockOfUndecidedAnnouncedTransaction() {
         LockWant want = LockWant.exclusive(new LockName("account"));
         Command claim = new Command.FromSession(
                 new RequestHeader(alive, 1, 1, 1), new LockCommand.Acquire(1, 0, List.of(want), true, 0, ""));
@@ -107,7 +107,7 @@ class RestorationTest {
     }
 
     @Test
-    void nobodyHoldsALockAnyMoreAndTokensOfTheLostTimeAreLower() {
+    void restoreReleasesHeldLocksAndNewFencingTokensExceedLostOnes() {
         long before = lock(alive, 1);
         SessionId lost = open(3);
         restore();
@@ -124,7 +124,7 @@ class RestorationTest {
     }
 
     @Test
-    void whatTheBackupShowsDecidedStaysSoAndTheRestIsForgotten() {
+    void restoreKeepsDecisionsInBackupAndReportsOtherOutcomesAsForgotten() {
         assertThat(ledger.outcome(gtrid(1, alive, 3))).isEqualTo(Outcome.PENDING);
         restore();
         assertThat(ledger.incarnation()).isEqualTo(2);
@@ -143,7 +143,7 @@ class RestorationTest {
     }
 
     @Test
-    void whoeverWasAliveBeginsAnewAndCommitsNothingOfBefore() {
+    void restoreEndsLiveSessionsAndTheirOldTransactionsCannotCommit() {
         SessionId lost = open(3);
         Ledger backup = ledger;
         restore();
@@ -163,7 +163,7 @@ class RestorationTest {
     }
 
     @Test
-    void aPersonDecidesWhatIsForgottenAndItIsForgottenInTheEnd() {
+    void operatorResolvesForgottenTransactionAndResolutionIsPurgedLater() {
         restore();
         SessionId agent = open(9);
         request(agent, new SessionCommand.RegisterAgent(ORDERS, 1));
@@ -190,7 +190,7 @@ class RestorationTest {
     }
 
     @Test
-    void itCanBeRestoredAgainAndSessionsKeepTheirIncarnations() {
+    void secondRestoreKeepsIncarnationOfEachSession() {
         restore();
         SessionId second = open(5);
         decide(gtrid(2, second, 1), Decision.COMMIT);
@@ -202,7 +202,7 @@ class RestorationTest {
     }
 
     @Test
-    void aBackupOfNoGroupIsRefused() {
+    void backupTakenBeforeGroupWasFormedIsRefused() {
         assertThatThrownBy(() -> Restoration.of(new Ledger())).hasMessageContaining("before the group was formed");
     }
 
@@ -211,7 +211,7 @@ class RestorationTest {
     }
 
     @Test
-    void aSessionKeepsItsOutcomesAndGoesOnCommittingWhenTheLogEntersTheNextRange() {
+    void sessionKeepsOutcomesAndCanCommitWhenLogEntersNextIndexRange() {
         advanceTo(RANGE - 1);
         advanceTo(RANGE);
 

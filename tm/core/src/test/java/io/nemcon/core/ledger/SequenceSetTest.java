@@ -40,7 +40,7 @@ class SequenceSetTest {
             Long.MAX_VALUE);
 
     @Test
-    void itHoldsWhatAPlainSetHolds() {
+    void behavesLikePlainSetUnderRandomOperations() {
         Seeds.each(20, SequenceSetTest::compareWithAPlainSet);
     }
 
@@ -89,7 +89,7 @@ class SequenceSetTest {
     }
 
     @Test
-    void edgesAreKept() {
+    void boundaryValuesSurviveSerialization() {
         SequenceSet set = readBackInBlocks(readBack(setOf(EDGES)));
         for (long edge : EDGES) {
             assertThat(set.contains(edge)).as("%s", edge).isTrue();
@@ -101,7 +101,7 @@ class SequenceSetTest {
     }
 
     @Test
-    void emptyIsEmptyAgain() {
+    void emptiedSetBehavesLikeNewSet() {
         SequenceSet emptied = setOf(List.of(5L, 6L));
         emptied.removeBelow(7);
         SequenceSet cleared = setOf(List.of(5L));
@@ -117,7 +117,7 @@ class SequenceSetTest {
     }
 
     @Test
-    void aWrongCountIsRefused() {
+    void serializedSetWithWrongElementCountIsRejected() {
         byte[] bytes = bytes(setOf(List.of(5L, 6L)));
         bytes[0] = 3;
         assertThatThrownBy(() -> SequenceSet.readFrom(new ByteReader(bytes)))
@@ -127,7 +127,7 @@ class SequenceSetTest {
 
     /** Older releases write and read one bitmap for the whole set. */
     @Test
-    void aSetOfManyBlocksIsExchangedWithOlderReleases() throws IOException {
+    void serializedSetOfManyBlocksIsCompatibleWithOlderReleases() throws IOException {
         Random random = new Random(1);
         Roaring64Bitmap whole = new Roaring64Bitmap();
         SequenceSet set = new SequenceSet();

@@ -43,7 +43,7 @@ class SetBackTest {
     }
 
     @Test
-    void aDatabaseHasReachedTheHighestNumberThatWasDecidedToCommit() {
+    void highWaterMarkIsHighestCommitMarkerOfCommittedTransactions() {
         decide(1, Decision.COMMIT, ORDERS, "1000");
         decide(2, Decision.COMMIT, ORDERS, "990");
         decide(3, Decision.ABORT, ORDERS, "2000");
@@ -55,14 +55,14 @@ class SetBackTest {
     }
 
     @Test
-    void aNumberOfMoreDigitsThanATransactionHasIsNone() {
+    void commitMarkerWithTooManyDigitsIsIgnored() {
         decide(1, Decision.COMMIT, ORDERS, "9999999999999999999");
 
         assertThat(standing(ORDERS).mark()).isZero();
     }
 
     @Test
-    void nothingIsCommittedInADatabaseThatWasSetBackUntilAPersonClosesTheIncident() {
+    void commitsInRestoredDatabaseAreRefusedUntilOperatorClosesIncident() {
         decide(1, Decision.COMMIT, ORDERS, "1000");
         long incident = setBack(ORDERS);
 
@@ -88,7 +88,7 @@ class SetBackTest {
 
     /** Whoever has a database decide does not ask the group, and hears of it with its next word. */
     @Test
-    void whoeverHasADatabaseDecideHearsThatItWasSetBack() {
+    void sessionUsingRestoredDatabaseAsLastResourceLearnsThatItIsSuspended() {
         DeciderCommand decidesThere = new DeciderCommand.DecidesIn(List.of(ORDERS));
         assertThat(apply(request(decidesThere))).isEqualTo(new Result.Done());
         assertThat(apply(request(committedThere(1, "1000")))).isEqualTo(new Result.Done());
@@ -110,7 +110,7 @@ class SetBackTest {
     }
 
     @Test
-    void aNodeThatReadsASnapshotKnowsTheSame() {
+    void highWaterMarkAndRestoreIncidentSurviveSnapshot() {
         decide(1, Decision.COMMIT, ORDERS, "1000");
         long incident = setBack(ORDERS);
 

@@ -83,7 +83,7 @@ class StateHashTest {
             "operator ann commits app.7@0 old");
 
     @Test
-    void everyDifferenceOfStateIsADifferenceOfHash() {
+    void differentStatesHaveDifferentHashes() {
         Map<Long, String> seen = new HashMap<>();
         for (String last : ONE_OF) {
             assertThat(seen.put(hashAfter(last), last))
@@ -99,7 +99,7 @@ class StateHashTest {
 
     /** The hash stands in snapshots on disks, and replicas of two versions compare it: these values stand for ever. */
     @Test
-    void theHashNeverChanges() {
+    void hashFunctionMatchesPinnedValues() {
         assertThat(StateHash.mix(0)).isZero();
         assertThat(StateHash.mix(1)).isEqualTo(0xb456bcfc34c2cb2cL);
         assertThat(StateHash.mix(-1)).isEqualTo(0x64b5720b4b825f21L);
