@@ -22,7 +22,7 @@ class DeparturesTest {
     }
 
     @Test
-    void aConnectionIsGoneForLongEnoughOnlySomeTimeAfterItWasFirstSeenToBe() {
+    void connectionCountsAsGoneOnlyAfterGracePeriodFromFirstSeenMissing() {
         assertThat(departures.seenGone(OWNER)).isFalse();
         after(99);
         assertThat(departures.seenGone(OWNER)).isFalse();
@@ -33,7 +33,7 @@ class DeparturesTest {
     }
 
     @Test
-    void aConnectionThatIsSeenAliveAgainHasToBeGoneAnew() {
+    void gracePeriodRestartsWhenConnectionIsSeenAliveAgain() {
         departures.seenGone(OWNER);
         after(99);
         departures.seenAlive(OWNER);
@@ -45,7 +45,7 @@ class DeparturesTest {
     }
 
     @Test
-    void eachConnectionHasItsOwnTimeAlsoOneWithTheSameNumberBeforeARestart() {
+    void gracePeriodIsTrackedPerConnectionIdAndServerStart() {
         departures.seenGone(OWNER);
         after(100);
 
@@ -55,7 +55,7 @@ class DeparturesTest {
     }
 
     @Test
-    void theOldestOfTooManyIsForgottenAndWaitedForOnceMore() {
+    void oldestConnectionIsEvictedAtLimitAndItsGracePeriodRestarts() {
         departures.seenGone(OWNER);
         for (int i = 0; i < 10_000; i++) {
             departures.seenGone(new Owner(100 + i, 1));

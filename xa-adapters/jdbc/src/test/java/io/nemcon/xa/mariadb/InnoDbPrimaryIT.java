@@ -13,7 +13,7 @@ class InnoDbPrimaryIT {
 
     /** A server tells its start only to the second, and a fast machine restarts it in less than that. */
     @Test
-    void eachRunOfAServerHasAnotherNameHoweverSoonItIsRestarted() throws Exception {
+    void serverIdentityChangesWithEveryRestartHoweverQuick() throws Exception {
         List<String> names = new ArrayList<>();
         for (int run = 0; run < 4; run++) {
             try (Connection connection = DriverManager.getConnection(TestMariaDb.url("", TestMariaDb.port()))) {

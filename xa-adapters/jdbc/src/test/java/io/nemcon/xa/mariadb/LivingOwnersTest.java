@@ -25,7 +25,7 @@ class LivingOwnersTest {
     }
 
     @Test
-    void aLivingOwnerKeepsItsBranchForHalfAMinuteFromWhenAnAgentFirstWantedIt() {
+    void liveOwnerKeepsBranchForThirtySecondsAfterAgentsFirstAttempt() {
         assertThat(owners.keeps(branch(1))).isTrue();
         nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(29_999));
         assertThat(owners.keeps(branch(1))).isTrue();
@@ -36,7 +36,7 @@ class LivingOwnersTest {
     }
 
     @Test
-    void whatIsNotPreparedAnyMoreIsForgotten() {
+    void branchThatIsNoLongerPreparedIsNoLongerTracked() {
         owners.keeps(branch(1));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(31));
         owners.retain(List.of(branch(2)));

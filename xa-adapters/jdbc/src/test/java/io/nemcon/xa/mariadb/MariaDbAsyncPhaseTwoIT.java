@@ -33,7 +33,7 @@ class MariaDbAsyncPhaseTwoIT extends MariaDbUndoBank {
      * The default of the server from 11.6.2 on. It refuses what was committed after the snapshot instead of waiting.
      */
     @Test
-    void theSameRowIsChangedAgainAndAgainWhereSnapshotsAreIsolated() throws Exception {
+    void sameRowCanBeUpdatedRepeatedlyUnderSnapshotIsolation() throws Exception {
         install();
         NemconDataSource orders = open(builder("orders").url(url + ",innodb_snapshot_isolation=ON"));
 
@@ -45,7 +45,7 @@ class MariaDbAsyncPhaseTwoIT extends MariaDbUndoBank {
     }
 
     @Test
-    void whoeverReadsDecidedRowsSeesHisOwnCommits() throws Exception {
+    void readerOfSettledViewSeesItsOwnCommits() throws Exception {
         NemconDataSource orders = watched();
         assertThat(withdrawTenAndGoOn(orders)).isTrue();
 

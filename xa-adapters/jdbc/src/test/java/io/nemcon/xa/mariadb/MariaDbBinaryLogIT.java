@@ -98,7 +98,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anAcknowledgedCommitIsThereRightAfterTheCrashAndOnTheReplica(boolean witness) throws Exception {
+    void acknowledgedOnePhaseCommitSurvivesCrashAndReachesReplica(boolean witness) throws Exception {
         withdrawTen(open(builder("orders").onePhaseWitness(witness)));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
 
@@ -108,7 +108,7 @@ class MariaDbBinaryLogIT extends TestBank {
     }
 
     @Test
-    void soIsOneOfAnXaResourceThatTheApplicationEnlists() throws Exception {
+    void commitOfManuallyEnlistedXaResourceSurvivesCrashAndReachesReplica() throws Exception {
         XAConnection connection = new MariaDbDataSource(url).getXAConnection();
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory());
                 Statement statement = connection.getConnection().createStatement()) {
@@ -128,7 +128,7 @@ class MariaDbBinaryLogIT extends TestBank {
     }
 
     @Test
-    void aCrashBetweenPrepareAndCommitEndsInACommitThatTheReplicaFollows() throws Exception {
+    void onePhaseCommitCrashedAfterInternalPrepareIsCommittedOnPrimaryAndReplica() throws Exception {
         BranchId id = newBranch();
         TestMariaDb.execute(url, WITNESSES.create(0));
         String xid = MariaDbXid.literal(id);
@@ -147,7 +147,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theAgentCommitsWhatAnEndedSessionHadCommittedInOnePhase(boolean witness, @TempDir Path folder)
+    void agentCompletesInterruptedOnePhaseCommitOfEndedSession(boolean witness, @TempDir Path folder)
             throws Exception {
         BranchId id;
         try (Nemcon first = Nemcon.open(NemconConfig.embedded(folder))) {
@@ -174,7 +174,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void soItDoesWhileTheSessionLives(boolean witness) throws Exception {
+    void agentCompletesInterruptedOnePhaseCommitOfLiveSession(boolean witness) throws Exception {
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
             nemcon.userTransaction().begin();
             Gtrid gtrid = ((NemconTransaction) nemcon.transactionManager().getTransaction()).gtrid();
@@ -196,7 +196,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theAgentRefusesToRollItBack(boolean witness) throws Exception {
+    void agentRefusesToRollBackInterruptedOnePhaseCommit(boolean witness) throws Exception {
         commitInOnePhaseAndCrash(newBranch(), witness);
 
         try (RecoverableResource agent = agent(url)) {
@@ -210,7 +210,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anOwnerThatMissedTheAnswerCommitsIt(boolean witness) throws Exception {
+    void ownerCompletesInterruptedOnePhaseCommitAfterLostResponse(boolean witness) throws Exception {
         BranchId id = newBranch();
         commitInOnePhaseAndCrash(id, witness);
 
@@ -226,7 +226,7 @@ class MariaDbBinaryLogIT extends TestBank {
     }
 
     @Test
-    void aCommitThatDecidedItsTransactionIsCommittedAndThenAnsweredFor() throws Exception {
+    void interruptedLastResourceCommitIsCompletedAndThenReportedAsCommitDecision() throws Exception {
         BranchId id = newBranch().decidedElsewhere();
         Gtrid gtrid = id.gtrid();
         Gtrid session =
@@ -245,7 +245,7 @@ class MariaDbBinaryLogIT extends TestBank {
     }
 
     @Test
-    void withoutBinlogAdminTheLateCommitStopsTheReplicaUntilItIsSkipped() throws Exception {
+    void withoutBinlogAdminRecoveredCommitStopsReplicaUntilEventIsSkipped() throws Exception {
         TestMariaDb.execute(
                 url, "create or replace user clerk@'127.0.0.1'", "grant all on bank.* to clerk@'127.0.0.1'");
         commitInOnePhaseAndCrash(newBranch(), false);
@@ -262,7 +262,7 @@ class MariaDbBinaryLogIT extends TestBank {
     // ---- branches that only look like that
 
     @Test
-    void aBranchThatVotedIsNotTakenForAOnePhaseCommitByAnAgentWithAnotherWitnessSchema() throws Exception {
+    void agentWithOtherWitnessSchemaDoesNotMistakePreparedBranchForOnePhaseCommit() throws Exception {
         Transaction transaction = withdrawTen(open("orders"));
         Branch branch = endWorkAndGetBranch(transaction);
         branch.prepare();
@@ -280,7 +280,7 @@ class MariaDbBinaryLogIT extends TestBank {
     }
 
     @Test
-    void norIsABranchWithoutARowThatWasPreparedSinceTheServersStart() throws Exception {
+    void branchWithoutMarkerPreparedAfterServerStartIsNotMistakenForOnePhaseCommit() throws Exception {
         String xid = MariaDbXid.literal(newBranch());
         try (RecoverableResource agent = agent(url);
                 Connection connection = DriverManager.getConnection(url);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MariaDbBranchIT extends MariaDbTest {
 
     @Test
-    void aPreparedBranchIsListedByItsXidAndItsRowTellsItsFate() throws SQLException {
+    void preparedBranchIsListedByXidAndCommitMarkerAppearsOnCommit() throws SQLException {
         var transaction = withdrawTen(open("orders"));
         Branch branch = endWorkAndGetBranch(transaction);
 
@@ -48,7 +48,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aDeadlockMakesTheVoteNoWhateverWasDoneAfterIt() throws Exception {
+    void deadlockVictimVotesNoEvenIfLaterStatementsSucceed() throws Exception {
         // the server lets later statements through, and would commit none of them
         NemconDataSource orders = open("orders");
         NemconDataSource stock = open("stock");
@@ -95,7 +95,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aRowThatChangedSinceItWasReadMakesTheVoteNoWhateverWasDoneAfterIt() throws SQLException {
+    void snapshotIsolationConflictVotesNoEvenIfLaterStatementsSucceed() throws SQLException {
         NemconDataSource orders = open("orders");
         var transaction = transactions.begin();
         execute(orders, "set innodb_snapshot_isolation = on");
@@ -136,7 +136,7 @@ class MariaDbBranchIT extends MariaDbTest {
                 "call take()",
                 "",
             })
-    void whatMayDoMoreThanReadIsNotTakenForARead(String sql) {
+    void statementsWithPossibleSideEffectsAreNotClassifiedAsReadOnly(String sql) {
         assertThat(PlainReads.onlyReads(sql)).isFalse();
     }
 
@@ -150,12 +150,12 @@ class MariaDbBranchIT extends MariaDbTest {
                 "show tables",
                 "values (1), (2)",
             })
-    void plainReadsAreSeenAsSuch(String sql) {
+    void plainQueriesAreClassifiedAsReadOnly(String sql) {
         assertThat(PlainReads.onlyReads(sql)).isTrue();
     }
 
     @Test
-    void aLoneReadOnlyTransactionThatMayHaveWrittenIsCommittedWithoutARow() throws SQLException {
+    void onePhaseCommitInReadOnlySessionWritesNoCommitMarker() throws SQLException {
         TestMariaDb.createCommitMarkerTable(DATABASE);
         NemconDataSource orders = open(builder("orders")
                 .examine(false)
@@ -190,7 +190,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchThatLockedRowsAndWroteNothingCanStillBeCommittedFromElsewhere() throws Exception {
+    void branchThatOnlyLockedRowsCanBeCommittedFromAnotherConnection() throws Exception {
         // without a row of its own such a branch answers 1402, and a crash loses it
         NemconDataSource orders = open("orders");
         var transaction = transactions.begin();
@@ -216,7 +216,7 @@ class MariaDbBranchIT extends MariaDbTest {
                 "set autocommit = 1",
                 "xa end 'a'",
             })
-    void whatWouldCommitByTheWayIsRefusedAndTheBranchGoesOn(String sql) throws SQLException {
+    void statementWithImplicitCommitIsRefusedAndBranchContinues(String sql) throws SQLException {
         // knowledge 5.2.10
         NemconDataSource orders = open("orders");
         withdrawTen(orders);
@@ -238,7 +238,7 @@ class MariaDbBranchIT extends MariaDbTest {
         "TRANSACTION_READ_COMMITTED, true",
         "TRANSACTION_SERIALIZABLE, false"
     })
-    void fromItsVoteOnABranchHoldsNoSharedLocksButWhereItIsSerializable(String isolation, boolean free)
+    void prepareReleasesSharedLocksExceptUnderSerializableIsolation(String isolation, boolean free)
             throws SQLException {
         NemconDataSource orders = open(builder("orders").transactionIsolation(isolation));
         var transaction = transactions.begin();
@@ -266,7 +266,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void anOccupiedXidIsAnErrorAtTheFirstConnection() throws SQLException {
+    void duplicateXidFailsFirstGetConnection() throws SQLException {
         // an old branch is never adopted
         NemconDataSource orders = open("orders");
         var transaction = transactions.begin();
@@ -282,7 +282,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void everyByteValueMayStandInAnXid() throws SQLException {
+    void xidMayContainArbitraryBytes() throws SQLException {
         var gtrid = new Gtrid(
                 new GroupId(0x00_27_5c_0a_0d_1a_ff_80L), 0x2700ff5c, new SessionId(0x27_00_5c_22L), 0x00ff_c328_0022L);
         BranchId id = new BranchId(gtrid, 0xfffe_0000_2722_5c00L, 0x00_0a_27_00);
@@ -310,7 +310,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchThatAnAgentCommittedFirstIsCommitted() throws SQLException {
+    void commitSucceedsIfAgentHasAlreadyCommittedBranch() throws SQLException {
         // the error for an unknown xid does not say how the branch ended
         NemconDataSource orders = open("orders");
         var transaction = withdrawTen(orders);
@@ -323,7 +323,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchThatSomebodyRolledBackIsToldAsRolledBack() throws SQLException {
+    void commitReportsRollbackByAnotherSession() throws SQLException {
         NemconDataSource orders = open("orders");
         var transaction = withdrawTen(orders);
         Branch branch = endWorkAndGetBranch(transaction);
@@ -338,7 +338,7 @@ class MariaDbBranchIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchThatSomebodyCommittedIsToldAsCommitted() throws SQLException {
+    void rollbackReportsCommitByAnotherSession() throws SQLException {
         NemconDataSource orders = open("orders");
         var transaction = withdrawTen(orders);
         Branch branch = endWorkAndGetBranch(transaction);

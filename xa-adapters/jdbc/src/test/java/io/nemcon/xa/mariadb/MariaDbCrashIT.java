@@ -42,7 +42,7 @@ class MariaDbCrashIT extends MariaDbTest {
     }
 
     @Test
-    void anAgentFinishesWhatTheCrashLeft() throws Exception {
+    void agentCommitsPreparedBranchAfterServerCrash() throws Exception {
         // rows keep connection ids from before the restart: whoever has such an id by then must not be killed
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
         var witness = branch.prepare().witness();
@@ -58,7 +58,7 @@ class MariaDbCrashIT extends MariaDbTest {
     }
 
     @Test
-    void anUnpreparedBranchIsGoneWithTheServersCrash() throws Exception {
+    void unpreparedBranchVotesNoAfterServerCrash() throws Exception {
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
 
         TestMariaDb.crash();

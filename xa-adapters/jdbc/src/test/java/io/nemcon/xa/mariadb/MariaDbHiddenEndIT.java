@@ -32,7 +32,7 @@ class MariaDbHiddenEndIT extends MariaDbTest {
             "grant select on *.* to somebody identified by 'x'");
 
     @Test
-    void whatWouldCommitByTheWayIsRefusedByTheServerAndTheBranchGoesOn() throws SQLException {
+    void serverRefusesImplicitCommitsAndBranchCanStillRollBack() throws SQLException {
         NemconDataSource orders = open("orders");
         execute(orders, "create procedure commits() begin commit; end");
         execute(orders, "create procedure creates() begin create table hidden (a int); end");

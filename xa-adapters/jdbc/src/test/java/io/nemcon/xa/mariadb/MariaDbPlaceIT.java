@@ -29,7 +29,7 @@ class MariaDbPlaceIT {
     }
 
     @Test
-    void itIsKnownByItsPlaceUntilItHasAWitnessTable() throws SQLException {
+    void databaseIsIdentifiedByLocationUntilItHasCommitMarkerTable() throws SQLException {
         NumberedPlace before = place(SHOP);
         TestMariaDb.createCommitMarkerTable(SHOP);
         NumberedPlace after = place(SHOP);
@@ -44,7 +44,7 @@ class MariaDbPlaceIT {
 
     /** In MariaDB that table is beside the one of witnesses. */
     @Test
-    void aDatabaseThatOnlyDecidesTransactionsIsNumberedToo() throws SQLException {
+    void databaseWithOnlyDecisionTableAlsoGetsStableId() throws SQLException {
         TestMariaDb.execute(
                 TestMariaDb.url(SHOP, TestMariaDb.port()),
                 new MariaDbDecisionTable(SHOP).createTableSql().get(0));
@@ -56,7 +56,7 @@ class MariaDbPlaceIT {
     }
 
     @Test
-    void anotherOneIsNotTakenForItUnlessItHasItsTable() throws SQLException {
+    void otherDatabaseMatchesIdentityOnlyIfCommitMarkerRowsWereCopied() throws SQLException {
         TestMariaDb.createCommitMarkerTable(SHOP);
         NumberedPlace shop = place(SHOP);
         assertThat(place(COPY).succeeds(shop.words())).isFalse();
@@ -72,7 +72,7 @@ class MariaDbPlaceIT {
 
     /** A standalone agent may have fewer rights than the application. */
     @Test
-    void aUserWhoMayNotWriteTheTableReadsItsNumber() throws SQLException {
+    void readOnlyUserReadsDatabaseIdButCannotAssignIt() throws SQLException {
         String url = TestMariaDb.url(SHOP, TestMariaDb.port());
         TestMariaDb.createCommitMarkerTable(SHOP);
         TestMariaDb.execute(
@@ -85,7 +85,7 @@ class MariaDbPlaceIT {
     }
 
     @Test
-    void itIsTheSameInUndoMode() {
+    void identityRecordedInUndoModeMatchesSameDatabaseOnSameServer() {
         NumberedPlace shop = new NumberedPlace("MariaDB database 'shop' of db1:3306/12ab34cd", 5L);
 
         assertThat(shop.succeeds("MariaDB database 'shop', undo log 0f3e of db1:3306/12ab34cd"))

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MariaDbRecoveryIT extends MariaDbTest {
 
     @Test
-    void ourBranchesAndForeignOnesAreListedApart() throws Exception {
+    void foreignBranchesAreListedWithoutBranchIdAndNeverFinished() throws Exception {
         Transaction transaction = withdrawTen(open("orders"));
         Branch branch = endWorkAndGetBranch(transaction);
         branch.prepare();
@@ -69,7 +69,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchOfAnotherResourceOnTheServerSaysWhoseItIs() throws Exception {
+    void branchOfAnotherResourceOnSameServerIsListedWithItsResourceHash() throws Exception {
         // the server lists the branches of all its databases to everybody
         Branch orders = endWorkAndGetBranch(withdrawTen(open("orders")));
         orders.prepare();
@@ -93,7 +93,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void anAgentEndsAnOwnerThatStillLivesAndThenCommits() throws Exception {
+    void agentKillsOwnersConnectionAndThenCommitsBranch() throws Exception {
         // while the owner's connection lives the server knows no such xid
         Branch committed = endWorkAndGetBranch(withdrawTen(open("orders")));
         Witness witness = committed.prepare().witness();
@@ -112,7 +112,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void anAgentThatComesTooLateEndsNoConnectionThatServesAnotherTransactionByNow() throws Exception {
+    void lateAgentDoesNotKillConnectionReusedByAnotherTransaction() throws Exception {
         NemconDataSource orders = open(builder("orders").maximumPoolSize(1));
         Branch first = endWorkAndGetBranch(withdrawTen(orders));
         first.prepare();
@@ -131,7 +131,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchWhoseOwnerLivesAndIsConnectedIsLeftToIt() throws Exception {
+    void agentLeavesBranchToLiveConnectedOwner() throws Exception {
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
         branch.prepare();
         RecoverableResource resource = registrar.resource("orders");
@@ -148,7 +148,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aRolledBackBranchIsKnownByItsMissingRow() throws Exception {
+    void rollbackIsRecognizedByMissingCommitMarker() throws Exception {
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
         Witness witness = branch.prepare().witness();
         RecoverableResource resource = registrar.resource("orders");
@@ -162,7 +162,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aStrangerWithTheOwnersOldNumberIsNotEnded() throws Exception {
+    void connectionWithOwnersIdFromBeforeServerRestartIsNotKilled() throws Exception {
         // connections are counted anew when the server was restarted
         open("orders");
         try (MariaDbInspection inspection = MariaDbInspection.open(settings(), 5_000);
@@ -182,7 +182,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aWitnessThatIsNoneIsNeverTakenForAnAnswer() throws Exception {
+    void missingOrMalformedCommitMarkerGivesUnknownStatus() throws Exception {
         open("orders");
         RecoverableResource resource = registrar.resource("orders");
         BranchId any = transactions.begin().id("orders");
@@ -194,7 +194,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void anAgentWhoseConnectionDiedConnectsAnew() throws Exception {
+    void agentReconnectsAfterItsConnectionIsKilled() throws Exception {
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
         PrepareAnswer answer = branch.prepare();
         RecoverableResource resource = registrar.resource("orders");
@@ -231,7 +231,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void oldWitnessesAreToldInOrderOfAgeAndOnlyThisResourcesAndGroups() throws Exception {
+    void oldCommitMarkersAreListedByAgeForOwnResourceAndGroupOnly() throws Exception {
         BranchId first = commitOne("orders");
         BranchId second = commitOne("orders");
         commitOne("stock");
@@ -254,7 +254,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void afterItsRemovalAWitnessIsUnknownAndNeverARollback() throws Exception {
+    void purgedCommitMarkerGivesUnknownStatusInsteadOfRollback() throws Exception {
         Transaction transaction = withdrawTen(open("orders"));
         Branch branch = endWorkAndGetBranch(transaction);
         branch.prepare();
@@ -281,7 +281,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void witnessesOfOnePhaseGoByThemselves() throws Exception {
+    void oldOnePhaseCommitMarkersArePurgedWithoutBeingListed() throws Exception {
         open(builder("orders").onePhaseWitness(true));
         Transaction transaction = withdrawTen(source("orders"));
         transactions.commitOnePhase();
@@ -295,7 +295,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void theAgentIsToldToGoOnWhileWitnessesOfOnePhaseAreDue() throws Exception {
+    void cleanupReportsMoreWorkWhileOldOnePhaseCommitMarkersRemain() throws Exception {
         NemconDataSource orders = open("orders");
         for (int i = 0; i < 3; i++) {
             withdrawTen(orders);
@@ -311,7 +311,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchRecordsWhoDecidesItInARowThatGoesByItself() throws Exception {
+    void preparedBranchStoresDeciderTagInRowThatIsPurgedAutomatically() throws Exception {
         TestMariaDb.execute(url, "drop table if exists nemcon_witness", new WitnessTable(DATABASE).create());
         transactions.lastResourceCommitEnabled = true;
         NemconDataSource orders = open("orders");
@@ -343,7 +343,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     /** The URL names no database, and the session refuses deletions that do not use a key. */
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 1_000})
-    void aRemovalDoesNotWaitForBranchesThatAreStillPrepared(int markers) throws Exception {
+    void commitMarkerPurgeDoesNotWaitForPreparedBranches(int markers) throws Exception {
         NemconDataSource orders = open(builder("orders")
                 .url(TestMariaDb.url("", TestMariaDb.port()) + "&sessionVariables=sql_safe_updates=1")
                 .witnessSchema(DATABASE));

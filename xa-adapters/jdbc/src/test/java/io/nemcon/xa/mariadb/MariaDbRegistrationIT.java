@@ -48,13 +48,13 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsNamed() throws IOException {
+    void unreachableServerIsRefusedWithExplanation() throws IOException {
         int nobody = FreePorts.port();
         assertRefused(TestMariaDb.url("bank", nobody), "does not answer");
     }
 
     @Test
-    void aServerThatSaysNothingIsWaitedForNoLongerThanItsTimeWhateverTheUrlSays() throws IOException {
+    void connectToSilentServerTimesOutRegardlessOfUrlTimeouts() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String patient = "jdbc:mariadb://127.0.0.1:" + silent.getLocalPort()
                     + "/bank?user=root&connectTimeout=600000&socketTimeout=600000";
@@ -67,7 +67,7 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
-    void aReplicaIsRefusedWithTheStatementThatMendsIt() throws SQLException {
+    void readOnlyServerIsRefusedWithSqlThatFixesIt() throws SQLException {
         TestMariaDb.execute(url, "set global read_only = on");
         try {
             assertRefused(url, "read_only", "SET GLOBAL read_only = OFF");
@@ -88,7 +88,7 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
-    void aMissingWitnessTableThatMayNotBeMadeIsRefusedWithTheStatementsThatMendIt() throws SQLException {
+    void missingCommitMarkerTableWithoutCreatePrivilegeIsRefusedWithSqlThatFixesIt() throws SQLException {
         TestMariaDb.execute(
                 url,
                 "create or replace user 'clerk'@'127.0.0.1' identified by 'secret'",
@@ -112,21 +112,21 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
-    void aWitnessTableOfAnotherEngineIsRefused() throws SQLException {
+    void commitMarkerTableWithOtherStorageEngineIsRefused() throws SQLException {
         TestMariaDb.execute(url, new WitnessTable("bank").create().replace("ENGINE=InnoDB", "ENGINE=Aria"));
 
         assertRefused(url, "uses the storage engine Aria", "ALTER TABLE `bank`.nemcon_witness ENGINE=InnoDB");
     }
 
     @Test
-    void aWitnessTableWithOtherColumnsIsRefused() throws SQLException {
+    void commitMarkerTableWithOtherColumnsIsRefused() throws SQLException {
         TestMariaDb.execute(url, "create table nemcon_witness (id int primary key)");
 
         assertRefused(url, "cannot be created or written", "DROP TABLE `bank`.nemcon_witness", "CREATE TABLE");
     }
 
     @Test
-    void whereViewsCallFunctionsNoSelectIsTakenForARead() throws SQLException {
+    void selectIsNotTreatedAsReadOnlyIfViewsCallStoredFunctions() throws SQLException {
         TestMariaDb.execute(
                 url,
                 "create function take() returns int deterministic modifies sql data begin"
@@ -144,7 +144,7 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
-    void outsideOfTransactionsAConnectionIsAnOrdinaryOneAndComesBackFitForABranch() throws SQLException {
+    void pooledConnectionAlternatesBetweenAutoCommitAndTransactions() throws SQLException {
         NemconDataSource orders = open(builder("orders").maximumPoolSize(1));
         try (Connection connection = orders.getConnection()) {
             assertThat(connection.getAutoCommit()).isTrue();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MariaDbRoundTripIT extends MariaDbTest {
 
     @Test
-    void aThreadBeginsItsNextCallWhileItWaitsForTheDatabase() throws Exception {
+    void threadStartsNextCallWhileWaitingForDatabaseResponse() throws Exception {
         NemconDataSource orders = open(builder("orders"));
         query(orders, "select 1"); // now the pool has a connection
         List<String> ended = new ArrayList<>();
@@ -38,7 +38,7 @@ class MariaDbRoundTripIT extends MariaDbTest {
     }
 
     @Test
-    void aBranchCostsItsStatementsItsStartAndOneRoundTripAPhase() throws Exception {
+    void branchNeedsOneRoundTripForStartAndOnePerStatementAndPhase() throws Exception {
         try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {
             // The driver does not wait for an answer when it closes a side connection, so the proxy can see that last
             // message at any later time. Only the branch's connection is counted, and no other one may be opened.

@@ -76,7 +76,7 @@ class MariaDbUndoBinaryLogIT extends TestBank {
     }
 
     @Test
-    void theInstallationIsRefusedWithTheSettingThatAllowsIt() throws Exception {
+    void installationIsRefusedUntilLogBinTrustFunctionCreatorsIsSet() throws Exception {
         assertThatThrownBy(() -> Undo.in(asOwner, null, null).install("account"))
                 .hasMessageContaining("SET GLOBAL log_bin_trust_function_creators = 1");
         assertThat(selectValue(asRoot, "show tables like 'nemcon%'")).isNull();
@@ -90,7 +90,7 @@ class MariaDbUndoBinaryLogIT extends TestBank {
     }
 
     @Test
-    void theChecksNoteTheFormatAndALogThatIsNotForced() throws Exception {
+    void checksWarnAboutBinlogFormatAndDisabledSyncBinlog() throws Exception {
         AdapterSettings settings = new AdapterSettings(
                 new ResourceName("orders"),
                 asOwner,
@@ -112,7 +112,7 @@ class MariaDbUndoBinaryLogIT extends TestBank {
 
     /** The next transaction of the same thread would meet the branch, and keep it from being committed. */
     @Test
-    void noCommitIsPostponed() throws Exception {
+    void phaseTwoIsNotAsynchronous() throws Exception {
         install();
         Branch branch = endWorkAndGetBranch(withdrawTen(open("orders")));
         branch.prepare();
@@ -124,7 +124,7 @@ class MariaDbUndoBinaryLogIT extends TestBank {
     }
 
     @Test
-    void withBinlogAdminAWaitingWriterDoesNotKeepTheBranchFromEnding() throws Exception {
+    void withBinlogAdminWaitingWriterDoesNotBlockCommitOfBranch() throws Exception {
         install();
         TestMariaDb.execute(asRoot, "grant binlog admin on *.* to owner@'127.0.0.1'");
         NemconDataSource orders = open("orders");

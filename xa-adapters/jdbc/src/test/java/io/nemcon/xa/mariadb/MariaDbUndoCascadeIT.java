@@ -68,7 +68,7 @@ class MariaDbUndoCascadeIT extends MariaDbUndoBank {
 
     /** A cleaner that kept its locks while it waited could make the writer the victim of a deadlock. */
     @Test
-    void cleaningPassesOverTheKeysThatAWriterHasLocked() throws Exception {
+    void purgeSkipsKeysLockedByWriter() throws Exception {
         commit(voted(library(), "delete from review where id = 100", "delete from author where id = 3"));
         try (Connection writer = connect();
                 Connection cleaner = connect()) {
@@ -153,7 +153,7 @@ class MariaDbUndoCascadeIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aForeignKeyThatIsAddedToATableWithoutGuardsIsNoticed() throws Exception {
+    void cascadingForeignKeyAddedToUnguardedTableIsDetected() throws Exception {
         execute("create table card (id int primary key, account int)");
         install("account");
 

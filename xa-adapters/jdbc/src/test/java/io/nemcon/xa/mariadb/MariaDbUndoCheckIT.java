@@ -36,7 +36,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aRowThatDiffersFromItsOldImageAfterTheUndoIsReportedAndNothingIsCommitted() throws Exception {
+    void rowThatDiffersFromBeforeImageAfterUndoIsReportedAndNothingIsCommitted() throws Exception {
         Transaction transaction = voted(orders, "update item set price = 11 where id = 1", WITHDRAW_TEN);
         execute("create trigger surcharge before update on item for each row set new.price = new.price + 100");
 
@@ -53,7 +53,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aRowThatWasChangedPastItsGuardIsShownWithAllItsOldValues() throws Exception {
+    void rowChangedByBypassingGuardIsReportedWithItsOldValues() throws Exception {
         execute("alter table item add shelf int default 1");
         install();
         Transaction transaction = voted(orders, "update item set price = 11 where id = 1");
@@ -71,7 +71,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aRowThatComesBackUnderAnotherKeyIsReported() throws Exception {
+    void rowRestoredUnderDifferentKeyIsReported() throws Exception {
         Transaction transaction = voted(orders, "delete from item where id = 1");
         execute("create trigger renumber before insert on item for each row set new.id = new.id + 100");
 
@@ -82,7 +82,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
     }
 
     @Test
-    void anErrorOfTheServerNamesTheRowWithItsOldValuesAndSettlingSkipsThatRowAlone() throws Exception {
+    void serverErrorDuringUndoNamesRowAndOldValuesAndSettlingSkipsOnlyThatRow() throws Exception {
         Transaction transaction = voted(orders, "delete from item");
         execute("alter table item add constraint dear check (price > 15)");
 
@@ -98,7 +98,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
 
     /** The server fires triggers for such a row, but the row stays unchanged, and so has no guard. */
     @Test
-    void othersKeepTheirChangesOfARowThatIgnoreHasSkipped() throws Exception {
+    void undoKeepsOtherWritersChangesToRowsSkippedByUpdateIgnore() throws Exception {
         execute("alter table item add unique (price)", "insert into item values (3, 30), (4, 40)");
         install();
         Transaction transaction = voted(

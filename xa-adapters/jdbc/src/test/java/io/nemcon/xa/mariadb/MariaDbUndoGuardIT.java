@@ -95,7 +95,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
 
     @ParameterizedTest
     @ValueSource(strings = {"read committed", "repeatable read", "serializable"})
-    void aWriterOfAnUndecidedRowIsRefusedAndToldWhose(String isolation) throws Exception {
+    void writeToUndecidedRowIsRefusedAndErrorNamesOwningTransaction(String isolation) throws Exception {
         String before = all("person", "pet");
         try (Connection old = impatient(isolation);
                 Connection other = impatient(isolation)) {
@@ -142,7 +142,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
 
     /** The writer has locked all notifications since the vote, and waits for the agent that cleans. */
     @Test
-    void cleaningDoesNotWaitForAWriterThatWaitsForABranch() throws Exception {
+    void purgeDoesNotWaitForWriterThatWaitsForBranch() throws Exception {
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
         try (Connection agent = patient();
                 Connection other = patient()) {
@@ -182,7 +182,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aWriterGivesUpAsSoonAsTheBranchIsUndoneForItHoldsTheRow() throws Exception {
+    void waitingWriterFailsAsSoonAsUndoNeedsItsRowLock() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
         try (Connection other = connect()) {
@@ -204,7 +204,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
 
     /** A gap lock stops the undo between drawing the number of its notification and inserting it. */
     @Test
-    void aWriterLearnsOfAnUndoWhoseNotificationWasOvertaken() throws Exception {
+    void writerDetectsUndoWhoseNotificationCommitsOutOfOrder() throws Exception {
         String before = all("person", "pet");
         commit(voted(orders, "update account set balance = 1 where id = 1"));
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
@@ -240,7 +240,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void anUndoThatWaitsForARowSaysWhoMayHoldIt() throws Exception {
+    void undoBlockedByRowLockNamesPossibleHolders() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
         try (Connection other = connect()) {
@@ -259,7 +259,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     // ---- keys
 
     @Test
-    void aKeyThatABranchGaveUpIsKeptForItByTheRulesOfItsCollation() throws Exception {
+    void uniqueKeyFreedByUndecidedBranchStaysReservedUnderItsCollation() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = voted(
                 orders,
@@ -296,7 +296,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     // ---- foreign keys
 
     @Test
-    void nobodyPutsAChildUnderAParentThatMayNotStay() throws Exception {
+    void childRowCannotReferenceUndecidedParentKey() throws Exception {
         String before = all("person", "pet");
         Transaction transaction =
                 voted(orders, "insert into person values (8, 'e8', 1)", "update person set id = 9 where id = 4");
@@ -309,7 +309,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void nobodyRemovesAParentWhoseChildMayComeBack() throws Exception {
+    void parentRowCannotBeRemovedWhileUndoMayRestoreItsChild() throws Exception {
         String before = all("person", "pet");
         Transaction first = voted(orders, "delete from pet where id = 1", "update pet set owner = 3 where id = 2");
         execute("insert into pet values (7, 1)");
@@ -326,7 +326,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     // ---- who says what of itself
 
     @Test
-    void aSessionCantPassForABranchThatIsNotItsOwn() throws Exception {
+    void sessionCannotImpersonateAnotherSessionsBranch() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
         String number = ask("select abs(nemcon_tx) from person where id = 1");
@@ -346,7 +346,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void theConnectionOfABranchWritesNothingDownWhenItIsUsedAloneAfterwards() throws Exception {
+    void branchConnectionReusedOutsideTransactionCapturesNoChanges() throws Exception {
         commit(voted(orders, "update person set age = 11 where id = 1"));
 
         execute(orders, "update person set age = 12 where id = 1");
@@ -364,7 +364,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aVoteThatComesAfterItsUndoIsRefused() throws Exception {
+    void prepareAfterUndoVotesNo() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = transactions.begin();
         execute(orders, "update person set age = 11 where id = 1");
@@ -380,7 +380,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void workThatARoutineCommitsByTheWayIsTakenBackAllTheSame() throws Exception {
+    void workCommittedInsideStoredProcedureIsUndoneAndBranchVotesNo() throws Exception {
         execute("drop procedure if exists hidden", "create procedure hidden () begin commit; end");
         String before = all("person", "pet");
         Transaction transaction = transactions.begin();
@@ -398,7 +398,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aConnectionThatLostItsVariablesVotesNoAndServesNoOtherBranch() throws Exception {
+    void connectionThatLostSessionVariablesVotesNoAndNextBranchWorks() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = transactions.begin();
         execute(orders, "set @nemcon_capture = null");
@@ -467,7 +467,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aBranchThatCallsARoutineSeesItsOwnChangesAndVotesAsAnyOther() throws Exception {
+    void branchThatCallsRoutineSeesOwnChangesAndCommitsNormally() throws Exception {
         execute(
                 "drop procedure if exists older",
                 "create procedure older () update person set age = age + 1 where id = 1");
@@ -486,7 +486,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void imagesThatSomebodyHasRemovedAreMissedBeforeAnUndo() throws Exception {
+    void undoFailsWithoutChangesIfRowImagesWereDeleted() throws Exception {
         Transaction transaction = voted(
                 orders, "update person set age = 11 where id = 1", "update person set age = 12 where id in (2, 3)");
         execute("delete from nemcon_image_person where new_age = 11");
@@ -506,7 +506,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aConnectionThatServesBranchesTakesOneBackToo() throws Exception {
+    void connectionInitializedForBranchesCanAlsoRunUndo() throws Exception {
         String before = all("person", "pet");
         Transaction transaction = voted(orders, "update person set age = 11 where id = 1");
         try (Connection connection = connect();
@@ -521,7 +521,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     // ---- reads
 
     @Test
-    void whatIsNotDecidedIsLeftOutOfTheSettledView() throws Exception {
+    void settledViewHidesUndecidedChanges() throws Exception {
         String settled =
                 "select group_concat(id, ' ', ifnull(mail, '-'), ' ', age order by id) from nemcon_settled_person";
         String before = ask(settled);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MariaDbUndoIT extends MariaDbUndoBank {
 
     @Test
-    void aRoutineThatTurnsAutoCommitOnLeavesTheConnectionSound() throws Exception {
+    void connectionStaysUsableAfterRoutineEnablesAutoCommit() throws Exception {
         execute("create procedure hidden () set autocommit = 1");
         install();
         String before = all("account");
@@ -41,7 +41,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
     }
 
     @Test
-    void workIsSeenOnceItHasVotedAndStaysWhenItIsCommitted() throws Exception {
+    void changesAreVisibleAfterPrepareAndRemainAfterCommit() throws Exception {
         NemconDataSource orders = watched();
         Branch branch = endWorkAndGetBranch(withdrawTen(orders));
 
@@ -56,7 +56,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
     }
 
     @Test
-    void workThatHasVotedIsTakenBack() throws Exception {
+    void rollbackUndoesPreparedChanges() throws Exception {
         NemconDataSource orders = watched();
         String before = all("account");
         Branch branch = endWorkAndGetBranch(withdrawTen(orders));
@@ -70,7 +70,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
     }
 
     @Test
-    void everyKindOfStatementIsTakenBackToTheLastByte() throws Exception {
+    void everyKindOfStatementIsUndoneExactly() throws Exception {
         NemconDataSource orders = watched(
                 "create table item (region int, no bigint, name varchar(50) unique, price decimal(18, 2), doubled"
                         + " decimal(20, 2) as (price * 2) stored, note text, data json, changed timestamp(6) not null default"
@@ -107,7 +107,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
 
     /** The group would take it for a database that was set back. */
     @Test
-    void itsNumberDoesNotFallWhenTheLastBranchWasUndoneAndIsForgotten() throws Exception {
+    void logPositionDoesNotDecreaseWhenLastBranchIsUndoneAndPurged() throws Exception {
         NemconDataSource orders = watched();
         commit(voted(orders, WITHDRAW_TEN));
         undo(voted(orders, WITHDRAW_TEN));
@@ -122,7 +122,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
     }
 
     @Test
-    void nothingIsLeftOfItOnceItIsRemoved() throws Exception {
+    void uninstallRemovesAllUndoLogTablesAndColumns() throws Exception {
         String before =
                 ask("select group_concat(table_name) from information_schema.tables where table_schema = database()");
         install();

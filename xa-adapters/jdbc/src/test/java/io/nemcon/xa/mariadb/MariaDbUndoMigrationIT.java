@@ -38,7 +38,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
     }
 
     @Test
-    void anUndoLogThatLosesNotificationsWorksAndIsReportedUntilItIsUpdated() throws Exception {
+    void oldUndoLogThatLosesNotificationsWorksAndIsReportedUntilUpgraded() throws Exception {
         installAs("8fbd05a");
         assertIntact();
         NemconDataSource orders = open("orders");
@@ -114,7 +114,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aNewTableStopsOnlyTheStatementsThatCouldWriteToIt() throws Exception {
+    void newUnguardedTableBlocksOnlyStatementsThatCouldWriteToIt() throws Exception {
         execute(
                 "create table item (id int primary key)",
                 "create table shelf (id int primary key)",
@@ -150,7 +150,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aNewTableWhoseNameCannotBeSearchedForStopsAllTransactions() throws Exception {
+    void newUnguardedTableWithUnsearchableNameBlocksAllTransactions() throws Exception {
         install();
         execute("create table `a b` (id int primary key)");
 
@@ -160,7 +160,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
     }
 
     @Test
-    void withoutItsProceduresTheGuardsLetWritersPassOnlyWhileNothingIsUndecided() throws Exception {
+    void guardsWithMissingProceduresAllowWritesOnlyWhileNoBranchIsUndecided() throws Exception {
         NemconDataSource orders =
                 watched("create table item (id int primary key, n int)", "insert into item values (1, 0), (2, 0)");
         commit(voted(orders, "update item set n = 1 where id = 1"));
@@ -176,7 +176,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aMigrationUpdatesATableAfterItHasDroppedAColumn() throws Exception {
+    void migrationCanUpdateRowsAfterDroppingColumn() throws Exception {
         NemconDataSource orders = watched(
                 "create table item (id int primary key, price int, note text, code int unique)",
                 "insert into item values (1, 10, 'a', 1), (2, 20, 'b', 2), (3, 30, 'c', 3)");
@@ -207,7 +207,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
 
     /** The command-line client, which loads dumps, removes the comments from each statement. */
     @Test
-    void triggersThatLostTheirCommentsInADumpAreNoDamage() throws Exception {
+    void triggersReloadedFromDumpWithoutCommentsPassVerification() throws Exception {
         watched(
                 "create table item (id int primary key, n int)",
                 "create trigger counted before update on item for each row begin -- one more\n set new.n = old.n + 1; end");

@@ -35,7 +35,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void whatCannotBeGuardedIsRefusedWithWhatToDo() throws Exception {
+    void unsupportedTablesAreRefusedWithRemedy() throws Exception {
         execute(
                 "create table plain (id int) engine=innodb",
                 "create table old (id int primary key) engine=myisam",
@@ -67,7 +67,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void anInstallationThatWasBrokenOffIsRemoved() throws Exception {
+    void interruptedInstallationCanBeUninstalled() throws Exception {
         String names =
                 "select group_concat(table_name, ' ', column_name order by table_name, column_name) from information_schema.columns"
                         + " where table_schema = database()";
@@ -85,7 +85,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void foreignKeysWhoseNamesTheCatalogCutsAreToldApart() throws Exception {
+    void foreignKeysWithNamesTruncatedInCatalogAreDistinguished() throws Exception {
         String table = "t".repeat(63);
         execute(
                 "create table parent (id int primary key, other int unique)",
@@ -103,7 +103,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aTableThatChangedIsFoundAndTakenUpAnew() throws Exception {
+    void schemaChangeIsDetectedAndRepairedByReinstalling() throws Exception {
         execute("create table item (id int primary key, a int)", "insert into item values (1, 1)");
         install("item");
         assertThat(damage()).isEmpty();
@@ -137,7 +137,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aBranchIsKeptFromTablesWhereNothingCouldBeUndone() throws Exception {
+    void branchCannotWriteToUnguardedTables() throws Exception {
         execute("create table logged (id int) engine=innodb", "create table quick (id int) engine=memory");
         install("account");
         var orders = open("orders");
@@ -162,7 +162,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void theApplicationsUserNeedsNoRightsOnTheLogItself() throws Exception {
+    void applicationUserNeedsNoPrivilegesOnUndoLogTables() throws Exception {
         execute(
                 "drop user if exists shop",
                 "create user shop identified by 'secret'",
@@ -197,7 +197,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
     }
 
     @Test
-    void ofTheViewsWhoseDefinitionIsHiddenOnlyThoseOfTheApplicationAreSuspectedOfWriting() throws Exception {
+    void onlyApplicationViewsWithHiddenDefinitionAreAssumedToWrite() throws Exception {
         execute(
                 "drop user if exists reader",
                 "create user reader identified by 'secret'",
@@ -221,7 +221,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
 
     /** MariaDB lets its owner alter a table that has undecided rows. */
     @Test
-    void aBranchIsUndoneAlsoWhereItsTableWasAlteredMeanwhile() throws Exception {
+    void branchIsUndoneEvenIfItsTableWasAlteredAfterPrepare() throws Exception {
         install("account");
         var orders = open("orders");
         var changed = voted(orders, "update account set balance = balance - 10 where id = 1");
@@ -241,7 +241,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
 
     /** What was in a column of another name would be lost. */
     @Test
-    void aColumnThatGotAnotherNameMeanwhileGetsItsOldOneUntilAllIsDecided() throws Exception {
+    void columnRenameWithUndecidedBranchBlocksInstallAndUndoWorksOnceReverted() throws Exception {
         install("account");
         var branch = voted(open("orders"), "delete from account where id = 2");
         execute("alter table account rename column balance to amount");
@@ -262,7 +262,7 @@ class MariaDbUndoSchemaIT extends MariaDbUndoBank {
 
     /** As an earlier {@code nemcon undo install} made it, for a table {@code account (id, balance)}. */
     @Test
-    void anInstallationOfAnEarlierReleaseGoesOnWorkingUntilTheNextOneReplacesIt() throws Exception {
+    void installationOfEarlierReleaseKeepsWorkingAndCanBeUpgraded() throws Exception {
         execute(
                 "drop table if exists account",
                 "create table account (id int primary key, balance bigint not null)",

@@ -32,7 +32,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void everyTypeOfColumnComesBack() throws Exception {
+    void undoRestoresEveryColumnType() throws Exception {
         NemconDataSource orders = watched(
                 """
                 create table `every ``kind` (
@@ -68,7 +68,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void whatTriggersOfTheApplicationDoIsTakenBackAndDoneNoSecondTime() throws Exception {
+    void effectsOfApplicationTriggersAreUndoneAndNotRepeated() throws Exception {
         NemconDataSource orders = watched(
                 "create table journal (id int auto_increment primary key, what varchar(100))",
                 "create table total (id int primary key, changes int)",
@@ -101,7 +101,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void whatAStatementDidNotDoIsNotUndone() throws Exception {
+    void undoHandlesNoOpUpdatesAndRowsSkippedByIgnore() throws Exception {
         NemconDataSource orders = watched(
                 """
                 create table boss (tx int primary key, seq int, op int, foreign key (seq) references boss (tx))
@@ -128,7 +128,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void nobodyEmptiesAGuardedTableAtAStroke() throws Exception {
+    void guardedTableCannotBeTruncatedOrDropped() throws Exception {
         watched();
 
         assertThatThrownBy(() -> execute("truncate table account")).hasMessageContaining("nemcon_pin");
@@ -136,7 +136,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aPartitionedTableAndOneWithWideRowsComeBack() throws Exception {
+    void undoRestoresPartitionedTableAndWideRows() throws Exception {
         NemconDataSource orders = watched(
                 "create table part (id int primary key, v int) partition by range (id) (partition a values less than (10),"
                         + " partition b values less than maxvalue)",
@@ -162,7 +162,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
     }
 
     @Test
-    void imagesAreCountedRightlyAlsoWhereSomeWereUndoneWithTheirStatement() throws Exception {
+    void rowImageCountIsCorrectAfterStatementAndSavepointRollbacks() throws Exception {
         NemconDataSource orders = watched(
                 "create table first (id int primary key, n int)",
                 "create table second (id int primary key, n int default 0)",
@@ -214,7 +214,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** Without strict mode the server stores something else than it shows to triggers. */
     @Test
-    void whatAStatementLeavesToTheServerIsTakenBack() throws Exception {
+    void undoRestoresValuesThatServerCoercedInNonStrictMode() throws Exception {
         NemconDataSource orders = watched(
                 "create table item (id int primary key, n int not null, t varchar(9) not null)",
                 "insert into item values (1, 5, 'a'), (2, 6, 'b')");
@@ -234,7 +234,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** The server computes such a key after the triggers that run before a change. */
     @Test
-    void aKeyThatIsComputedFromWhatATriggerSetsIsKeptForItsBranch() throws Exception {
+    void generatedUniqueKeyDerivedFromTriggerValueStaysReservedForBranch() throws Exception {
         NemconDataSource orders = watched(
                 "create table page (id int primary key, title varchar(20), slug varchar(20), link varchar(21) as (concat('/', slug)) stored unique)",
                 "create trigger slug before update on page for each row set new.slug = lower(new.title)",
@@ -251,7 +251,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** The server inserts while the rows are read, and then undoes all. */
     @Test
-    void imagesAreCountedRightlyWhereAStatementFailsWhileItsRowsAreRead() throws Exception {
+    void rowImageCountIsCorrectIfStatementFailsWhileResultIsStreamed() throws Exception {
         NemconDataSource orders = watched();
         String before = all("account");
         Transaction transaction = transactions.begin();
@@ -278,7 +278,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** Where no routine can hide that a statement was undone, triggers count; else the vote does. */
     @Test
-    void imagesAreCountedRightlyWhoeverCountsThem() throws Exception {
+    void storedRowImageCountMatchesImagesAfterSuccessFailureAndSavepointRollback() throws Exception {
         NemconDataSource orders = watched("create table item (id int primary key, n int default 0)");
         String counted = "select concat(images, ' of ', (select count(*) from nemcon_images i where i.tx = b.tx))"
                 + " from nemcon_branch b where state = 'V'";
@@ -313,7 +313,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** As seeds 141 and 162 of the proof found it. */
     @Test
-    void whatIgnoreHasLeftIsRecognizedAlsoWhereAValueIsNoText() throws Exception {
+    void rowsSkippedByUpdateIgnoreAreRecognizedWithSpatialAndBitColumns() throws Exception {
         NemconDataSource orders = watched(
                 "create table place (id int primary key, at point, b bit(10))",
                 "insert into place values (1, st_geomfromtext('POINT(1 2)'), b'0000000001'), (2, null, b'1010101010'), (3, null, null)");

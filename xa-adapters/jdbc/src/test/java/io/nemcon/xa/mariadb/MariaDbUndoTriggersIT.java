@@ -33,7 +33,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
 
     /** The names sort against the direction in which the triggers write. */
     @Test
-    void tablesThatTriggersKeepInStepAreRestored() throws Exception {
+    void undoRestoresTablesKeptInSyncByTriggers() throws Exception {
         NemconDataSource orders = watched(
                 "create table page (id int primary key, title varchar(20))",
                 "create table lookup (id int primary key, title varchar(20))",
@@ -118,7 +118,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aTriggerThatNeedsTheApplicationsSessionIsFoundBeforeTheVote() throws Exception {
+    void triggerThatDependsOnSessionVariableMakesPrepareFail() throws Exception {
         execute(
                 ENTRIES,
                 "insert into entry values (1, 1)",
@@ -136,7 +136,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aBranchThatWroteToAnotherDatabaseCannotPrepareButCommitsAlone() throws Exception {
+    void branchThatWroteToAnotherDatabaseCannotPrepareButCommitsInOnePhase() throws Exception {
         NemconDataSource orders = watched(ENTRIES);
         execute("create database audit", "create table audit.entry (id int primary key)");
         try {
@@ -186,7 +186,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aTriggerThatSkipsItsWorkDuringAnUndoAllowsIt() throws Exception {
+    void undoSucceedsIfTriggerSkipsItsCheckDuringUndo() throws Exception {
         NemconDataSource orders = watched(
                 ENTRIES,
                 "create trigger append_only before delete on entry for each row if @nemcon_undoing is null then " + KEEP
@@ -202,7 +202,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
     }
 
     @Test
-    void aRehearsedUndoLeavesTheSessionAndTheWorkAsTheyWere() throws Exception {
+    void undoDryRunLeavesSessionStateAndChangesIntact() throws Exception {
         execute(
                 ENTRIES,
                 "insert into entry values (1, 1)",

@@ -97,7 +97,7 @@ class MariaDbUndoWithClientIT {
     }
 
     @Test
-    void theGroupDecidesEvenIfTheFirstDatabaseIsAskedTo() throws Exception {
+    void undoModeDatabaseIsNotUsedAsLastResourceEvenIfRequested() throws Exception {
         transfer(orders, stock);
 
         assertThat(balances()).isEqualTo("90 110");
@@ -107,7 +107,7 @@ class MariaDbUndoWithClientIT {
     }
 
     @Test
-    void aConnectionMayMoveToAnotherDatabase() throws Exception {
+    void commitSucceedsAfterConnectionSwitchesDefaultDatabase() throws Exception {
         nemcon.userTransaction().begin();
         add(orders, -10);
         add(stock, 10);

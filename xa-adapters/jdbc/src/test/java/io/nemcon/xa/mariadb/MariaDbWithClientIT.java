@@ -38,7 +38,7 @@ class MariaDbWithClientIT extends MariaDbTest {
 
     /** As after a change of leader, when the agent knows of a decision before the owner hears of it. */
     @Test
-    void anOwnerThatIsLateIsLeftItsBranchAndItsConnection() throws Exception {
+    void agentLeavesBranchAndConnectionOfSlowOwnerAlone() throws Exception {
         AtomicLong owner = new AtomicLong();
         AtomicInteger agentsChecks = new AtomicInteger();
         try (FaultProxy proxy = FaultProxy.start(TestMariaDb.port())) {

@@ -53,7 +53,7 @@ class MariaDbWithoutBinaryLogIT extends TestBank {
     }
 
     @Test
-    void aLoneBranchCreatesNoTableAndOutlivesACrash() throws Exception {
+    void onePhaseCommitCreatesNoTableAndSurvivesCrash() throws Exception {
         withdrawTen(open("orders"));
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
 
@@ -65,7 +65,7 @@ class MariaDbWithoutBinaryLogIT extends TestBank {
     }
 
     @Test
-    void aLostAnswerLeavesTheOutcomeUnknownWithoutAWitness() throws Exception {
+    void lostCommitResponseLeavesOutcomeUnknownWithoutCommitMarker() throws Exception {
         OnePhaseEnd end = commitWithoutAnswer(false);
 
         assertThat(end.ended()).isEqualTo(Ended.UNSETTLED);
@@ -73,7 +73,7 @@ class MariaDbWithoutBinaryLogIT extends TestBank {
     }
 
     @Test
-    void aWitnessProvesTheCommit() throws Exception {
+    void commitMarkerProvesCommitAfterLostResponse() throws Exception {
         TestMariaDb.execute(url, new WitnessTable("bank").create(0));
 
         assertThat(commitWithoutAnswer(true)).isEqualTo(OnePhaseEnd.COMMITTED);

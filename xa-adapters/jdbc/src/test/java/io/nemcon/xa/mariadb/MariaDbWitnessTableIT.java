@@ -40,7 +40,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void aNewDataSourceLeavesTheSchemaToWhoeverMigratesIt() throws Exception {
+    void startupRecoveryScanAndReadsCreateNoCommitMarkerTable() throws Exception {
         NemconDataSource orders = open("orders");
         assertThat(registrar.resource("orders").prepared()).isEmpty();
         assertThat(registrar
@@ -54,7 +54,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void theFirstBranchThatIsPreparedMakesItAndLosesNothing() throws SQLException {
+    void firstPrepareCreatesCommitMarkerTableWithoutImplicitCommit() throws SQLException {
         Branch branch = prepared(open(builder("orders").transactionIsolation("TRANSACTION_REPEATABLE_READ")));
 
         assertThat(balance(1)).as("nothing was committed by the way").isEqualTo("100");
@@ -67,7 +67,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void theFirstOnePhaseCommitWithAWitnessMakesItToo() throws SQLException {
+    void firstOnePhaseCommitWithMarkerCreatesCommitMarkerTable() throws SQLException {
         NemconDataSource orders = open(builder("orders").onePhaseWitness(true));
         withdrawTen(orders);
         transactions.commitOnePhase();
@@ -77,7 +77,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void aTableThatWasCleanedAwayIsMadeAgain() throws SQLException {
+    void droppedCommitMarkerTableIsRecreated() throws SQLException {
         NemconDataSource orders = open("orders");
         Branch first = prepared(orders);
         first.commit();
@@ -93,7 +93,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void theAgentNumbersATableThatWasCreatedAgain() throws Exception {
+    void agentAssignsNewDatabaseIdToRecreatedCommitMarkerTable() throws Exception {
         NemconDataSource orders = open("orders");
         withdrawTen(orders);
         transactions.commit();
@@ -111,7 +111,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void ofABranchOlderThanTheTableNothingIsKnown() throws Exception {
+    void statusOfBranchOlderThanCommitMarkerTableIsUnknown() throws Exception {
         NemconDataSource orders = open("orders");
         Transaction transaction = withdrawTen(orders);
         Branch branch = endWorkAndGetBranch(transaction);
@@ -132,7 +132,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void anotherSchemaCanBeNamedForIt() throws Exception {
+    void commitMarkerTableCanBePlacedInAnotherSchema() throws Exception {
         TestMariaDb.recreateDatabase(NAMED);
         NemconDataSource orders = open(builder("orders").witnessSchema(NAMED));
 
@@ -149,7 +149,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void aNamedSchemaThatIsNotThereIsRefusedInWords() {
+    void missingWitnessSchemaIsRefusedWithRemedy() {
         assertThatThrownBy(() -> builder("orders")
                         .property(WitnessTable.SCHEMA_PROPERTY, "nowhere")
                         .build())
@@ -158,7 +158,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void whoMayNotMakeItCanBeAnAgentAndTakesPartOnceItIsThere() throws Exception {
+    void userWithoutCreatePrivilegeCanRunAgentButNeedsExistingTableForBranches() throws Exception {
         TestMariaDb.execute(
                 url,
                 "create or replace user 'teller'@'127.0.0.1' identified by 'secret'",
@@ -184,7 +184,7 @@ class MariaDbWitnessTableIT extends MariaDbTest {
     }
 
     @Test
-    void whereItIsGoneAndMayNotBeMadeTheVoteIsNoAndSaysWhatToRun() throws SQLException {
+    void prepareVotesNoWithRemedyIfDroppedTableCannotBeRecreated() throws SQLException {
         TestMariaDb.execute(
                 url,
                 new WitnessTable(DATABASE).create(),

@@ -41,7 +41,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
     }
 
     @Test
-    void itIsInstalledAndExaminedByMySqlsUrl() throws Exception {
+    void undoLogIsInstalledWithMySqlUrlAndPassesStartupCheck() throws Exception {
         Undo.in(TestMySql.withMySqlScheme(address(DATABASE)), new Properties()).installAll();
 
         NemconDataSource orders = open(builder("orders").examine(true));
@@ -54,7 +54,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
     }
 
     @Test
-    void whatHasVotedOutlivesACrashOfTheServer() throws Exception {
+    void preparedBranchesSurviveServerCrash() throws Exception {
         NemconDataSource orders =
                 watched("create table item (id int primary key, n int)", "insert into item values (1, 1)");
         String before = all("item");
@@ -77,7 +77,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
 
     /** MySQL sets the timestamp of a row in which NULL is assigned to a null column that has a default value. */
     @Test
-    void anUpdateOfSeveralTablesLeavesNoTimestampThatCannotBeUndone() throws Exception {
+    void multiTableUpdateIsRefusedIfAutoUpdatedTimestampCouldNotBeUndone() throws Exception {
         NemconDataSource orders = watched(
                 "create table item (id int primary key, n int default 5, changed timestamp(6) not null"
                         + " default current_timestamp(6) on update current_timestamp(6))",
@@ -111,7 +111,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
     }
 
     @Test
-    void aLoginThatTheServerWillForgetIsFound() throws Exception {
+    void loginThatDependsOnServersPasswordCacheIsReported() throws Exception {
         execute(
                 "drop user if exists shop",
                 "create user shop identified by 'secret'",
@@ -133,7 +133,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
 
     /** Blocks outside of routines are MariaDB's own. */
     @Test
-    void aBranchSendsNoBlocks() throws Exception {
+    void branchSendsNoAnonymousCompoundStatements() throws Exception {
         NemconDataSource orders = watched();
         execute("set global log_output = 'TABLE'", "truncate table mysql.general_log", "set global general_log = ON");
         commit(voted(orders, WITHDRAW_TEN));
@@ -146,7 +146,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
     }
 
     @Test
-    void theScriptHasNoneOfMariaDbsOwnWords() throws Exception {
+    void installScriptUsesNoMariaDbOnlySyntax() throws Exception {
         execute("create table item (id int primary key, owner int, foreign key (owner) references account (id))");
         List<String> steps = install().steps().stream().map(Step::sql).toList();
 

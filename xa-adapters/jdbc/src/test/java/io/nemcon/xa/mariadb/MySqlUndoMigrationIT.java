@@ -21,7 +21,7 @@ class MySqlUndoMigrationIT extends MariaDbUndoMigrationIT {
     }
 
     @Test
-    void aChangedTableLeadsToAdviceThatKeepsTheApplicationsRights() throws Exception {
+    void adviceAfterSchemaChangeMentionsGrantToOption() throws Exception {
         install();
         execute("alter table account add column note int");
 

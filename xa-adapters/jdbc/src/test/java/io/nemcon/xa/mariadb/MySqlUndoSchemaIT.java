@@ -23,7 +23,7 @@ class MySqlUndoSchemaIT extends MariaDbUndoSchemaIT {
 
     @Override
     @Test
-    void whatCannotBeGuardedIsRefusedWithWhatToDo() throws Exception {
+    void unsupportedTablesAreRefusedWithRemedy() throws Exception {
         execute(
                 "create table plain (id int) engine=innodb",
                 "create table old (id int primary key) engine=myisam",
@@ -36,7 +36,7 @@ class MySqlUndoSchemaIT extends MariaDbUndoSchemaIT {
     }
 
     @Test
-    void aRowThatComesBackHasTheDefaultsOfColumnsThatWereAddedMeanwhile() throws Exception {
+    void restoredRowGetsDefaultsOfColumnsAddedAfterItsDeletion() throws Exception {
         install("account");
         var removed = voted(open("orders"), "delete from account where id = 2");
         execute("alter table account add a varchar(9) not null default 'it''s', add b bit(3) default b'101',"
@@ -52,11 +52,11 @@ class MySqlUndoSchemaIT extends MariaDbUndoSchemaIT {
 
     /** MySQL allows no such names. */
     @Override
-    void foreignKeysWhoseNamesTheCatalogCutsAreToldApart() {}
+    void foreignKeysWithNamesTruncatedInCatalogAreDistinguished() {}
 
     /** Releases that had no such installation yet. */
     @Override
-    void anInstallationOfAnEarlierReleaseGoesOnWorkingUntilTheNextOneReplacesIt() {}
+    void installationOfEarlierReleaseKeepsWorkingAndCanBeUpgraded() {}
 
     /** The stored script is MariaDB's. */
     @Override

@@ -26,5 +26,5 @@ class MySqlUndoTablesIT extends MariaDbUndoTablesIT {
 
     /** MySQL has no RETURNING. */
     @Override
-    void imagesAreCountedRightlyWhereAStatementFailsWhileItsRowsAreRead() {}
+    void rowImageCountIsCorrectIfStatementFailsWhileResultIsStreamed() {}
 }

@@ -79,7 +79,7 @@ class ServerChecksTest {
     }
 
     @Test
-    void aSoundServerIsTaken() throws SQLException {
+    void correctlyConfiguredServerIsAccepted() throws SQLException {
         assertThat(with(Verdict.PROBLEM)).isEmpty();
         assertThat(with(Verdict.NOTE)).isEmpty();
     }
@@ -87,14 +87,14 @@ class ServerChecksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"10.5.2-MariaDB", "10.6.0-MariaDB-log", "11.0.1-MariaDB-1:11.0.1+maria~deb12", "12.0.2-MariaDB"})
-    void fromTheFirstVersionThatKeepsPreparedBranchesOnItIsTaken(String version) throws SQLException {
+    void versionsThatKeepPreparedBranchesAreAccepted(String version) throws SQLException {
         server.says("VERSION()", version);
         assertThat(with(Verdict.PROBLEM)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.5.1-MariaDB", "10.4.34-MariaDB-log", "10.1.48-MariaDB", "5.5.68-MariaDB"})
-    void anOlderOneIsRefusedWithTheVersionThatItNeeds(String version) throws SQLException {
+    void olderVersionIsRefusedWithRequiredVersion(String version) throws SQLException {
         server.says("VERSION()", version);
         assertThat(problem()).contains(version, "too old", "upgrade the server to 10.5.2");
     }
@@ -105,7 +105,7 @@ class ServerChecksTest {
         "8.0.36-28, 'Percona Server (GPL), Release 28'",
         "8.0.11, TiDB Server"
     })
-    void whatOnlySpeaksItsProtocolIsRefused(String version, String comment) throws SQLException {
+    void protocolCompatibleServerThatIsNotMariaDbIsRefused(String version, String comment) throws SQLException {
         server.says("VERSION()", version);
         server.says("@@version_comment", comment);
         assertThat(problem()).contains(version, "is not MariaDB", "use MariaDB 10.5.2 or later");
@@ -118,7 +118,7 @@ class ServerChecksTest {
     }
 
     @Test
-    void aProxyThatPassesTheQuestionOnIsFoundOutByTheIdOfTheConnection() throws SQLException {
+    void proxyIsDetectedByConnectionIdMismatch() throws SQLException {
         server.says("CONNECTION_ID()", "4711"); // as behind MaxScale
         assertThat(problem())
                 .contains(
@@ -126,14 +126,14 @@ class ServerChecksTest {
     }
 
     @Test
-    void aProxyThatAnswersThePlainQuestionByItselfIsFoundOutToo() throws SQLException {
+    void proxyThatAnswersConnectionIdQueryItselfIsDetected() throws SQLException {
         server.says("CONNECTION_ID()", "4711");
         server.says("SELECT CONNECTION_ID()", "17"); // as ProxySQL does, to hide that it shares out its connections
         assertThat(problem()).contains("connection id 4711, but the driver was given 17", "ProxySQL");
     }
 
     @Test
-    void aServerThatMayLoseItsVoteIsTakenWithANote() throws SQLException {
+    void serverThatDoesNotFlushAtPrepareIsAcceptedWithNote() throws SQLException {
         server.says("@@innodb_flush_log_at_trx_commit", "2");
         assertThat(with(Verdict.PROBLEM)).isEmpty();
         assertThat(with(Verdict.NOTE))
@@ -149,14 +149,14 @@ class ServerChecksTest {
     }
 
     @Test
-    void aServerThatDoesNotForceItsBinaryLogIsTakenWithANote() throws SQLException {
+    void serverWithoutSyncBinlogIsAcceptedWithNote() throws SQLException {
         server.says("@@sync_binlog <> 1", "1");
         assertThat(with(Verdict.PROBLEM)).isEmpty();
         assertThat(with(Verdict.NOTE)).singleElement().asString().contains("SET GLOBAL sync_binlog = 1");
     }
 
     @Test
-    void aServerWhoseReplicasDoNotHearOfPreparedBranchesIsTakenWithANote() throws SQLException {
+    void serverThatDoesNotReplicateXaPrepareIsAcceptedWithNote() throws SQLException {
         server.says("binlog_storage_engine", "innodb");
         assertThat(with(Verdict.PROBLEM)).isEmpty();
         assertThat(with(Verdict.NOTE)).singleElement().asString().contains("does not replicate XA PREPARE");

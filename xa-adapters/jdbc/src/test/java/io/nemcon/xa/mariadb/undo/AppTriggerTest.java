@@ -25,7 +25,7 @@ class AppTriggerTest {
     }
 
     @Test
-    void triggersThatSetColumnsOrAppendToAJournalOrSkipTheUndoNeedNoRehearsal() {
+    void triggersThatOnlySetColumnsAppendToJournalOrSkipUndoNeedNoUndoDryRun() {
         assertThat(List.of(
                         "SET NEW.changed = NOW(), NEW.mirror = OLD.`checked`",
                         "begin -- don't signal\n insert into `journal` (what) values ('update of mirror'); end",
@@ -34,7 +34,7 @@ class AppTriggerTest {
     }
 
     @Test
-    void allOtherTriggersNeedOne() {
+    void triggersThatMayFailDuringUndoNeedUndoDryRun() {
         assertThat(List.of(
                         "begin /* it's final */ signal sqlstate '45000'; end",
                         "insert into Mirror values (new.id)",

@@ -67,7 +67,7 @@ class UndoScriptTest {
                             "stamp", "BEFORE", "UPDATE", "call stamp(new.changed)", List.of("stamp"), Map.of()))));
 
     @Test
-    void whatMariaDbGetsIsWhatWasProved() throws Exception {
+    void generatedMariaDbScriptMatchesStoredScript() throws Exception {
         String script = MariaDbUndoSchema.guarding(new MariaDbDialect(), TABLES, "@@transaction_isolation").stream()
                 .map(Step::sql)
                 .collect(Collectors.joining("\n;;\n", "", "\n"));

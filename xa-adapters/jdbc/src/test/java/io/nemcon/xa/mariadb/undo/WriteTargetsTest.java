@@ -42,12 +42,12 @@ class WriteTargetsTest {
                 "delete from item order by item.price, item.id limit 1",
                 "select e.id, e.update from audit.entry e, shop.item for update"
             })
-    void readsOfAnotherDatabaseAndQualifiedColumnsAreNoSuchWrite(String sql) {
+    void readsOfAnotherDatabaseAndQualifiedColumnsAreNotCrossDatabaseWrites(String sql) {
         assertThat(WriteTargets.otherThan("shop", sql)).isEmpty();
     }
 
     @Test
-    void aNameWithoutADatabaseIsInTheCurrentOne() {
+    void unqualifiedTableNameResolvesToCurrentDatabase() {
         assertThat(WriteTargets.selectedBy("USE `audit`")).contains("audit");
         assertThat(WriteTargets.of("update entry, shop.item set price = 1", "audit"))
                 .containsExactly(new WriteTargets.Target("audit", "entry"), new WriteTargets.Target("shop", "item"));
@@ -55,7 +55,7 @@ class WriteTargetsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"insert into history values (1)", "update history set id = 2", "delete from history"})
-    void aTableMayHaveTheNameOfAModifierOfDelete(String sql) {
+    void tableNamedLikeDeleteModifierIsRecognizedAsWriteTarget(String sql) {
         assertThat(WriteTargets.of(sql, "shop")).containsExactly(new WriteTargets.Target("shop", "history"));
     }
 }
