@@ -36,7 +36,7 @@ class DeferrableCommandsTest {
     }
 
     @Test
-    void whatFreesLocksHasItWhileNobodyWaitsForOne() {
+    void commandsThatReleaseLocksAreDeferrableWhileNoLockHasWaiters() {
         List<BooleanSupplier> freeing = List.of(
                 of(new LockCommand.Release(List.of(3L))),
                 of(new SessionCommand.Finished(List.of())),
@@ -51,7 +51,7 @@ class DeferrableCommandsTest {
     }
 
     @Test
-    void aClaimHasItWhileOthersWaitForItsLockAndItIsReadyToWaitToo() {
+    void claimIsDeferrableOnlyIfItIsBlockingAndItsLockHasWaiters() {
         patience.restored(List.of(WANTED));
 
         assertThat(ofClaim(WANTED, true).getAsBoolean()).isTrue();
@@ -60,7 +60,7 @@ class DeferrableCommandsTest {
     }
 
     @Test
-    void anAgentsReportHasNone() {
+    void agentsCompletionReportIsNotDeferrable() {
         Gtrid others = new Gtrid(new GroupId(1), 0, new SessionId(8), 1);
         FinishedBranch branch = new FinishedBranch(new BranchId(others, 0, 0));
 
@@ -68,7 +68,7 @@ class DeferrableCommandsTest {
     }
 
     @Test
-    void nothingElseHasIt() {
+    void otherCommandsAreNotDeferrable() {
         assertThat(of(new LockCommand.AskBack(FREE))).isSameAs(DeferrableCommands.NONE);
         assertThat(patience.of(new Command.LeaderStarted())).isSameAs(DeferrableCommands.NONE);
     }

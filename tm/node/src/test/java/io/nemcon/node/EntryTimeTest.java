@@ -26,14 +26,14 @@ class EntryTimeTest {
     }
 
     @Test
-    void itIsThatOfTheWallClock() {
+    void entryTimeFollowsWallClock() {
         pass(1_234);
 
         assertThat(time.millis()).isEqualTo(1_700_000_001_234L);
     }
 
     @Test
-    void aWallClockThatIsSetBackDoesNotStopIt() {
+    void entryTimeKeepsAdvancingWhenWallClockIsSetBack() {
         long before = time.millis();
         wallMs -= HOUR_MS;
         pass(2_500);
@@ -42,7 +42,7 @@ class EntryTimeTest {
     }
 
     @Test
-    void stepsBelowAMillisecondAddUpAlsoThen() {
+    void subMillisecondStepsAccumulateAfterWallClockIsSetBack() {
         long before = time.millis();
         wallMs -= HOUR_MS;
         for (int i = 0; i < 1_000; i++) {
@@ -55,7 +55,7 @@ class EntryTimeTest {
 
     /** Followed at once it would let outcomes be forgotten before their time. */
     @Test
-    void aWallClockThatIsAheadForAMomentHardlyMovesIt() {
+    void briefForwardJumpOfWallClockBarelyMovesEntryTime() {
         long before = time.millis();
         wallMs += 8 * 24 * HOUR_MS;
         for (int i = 0; i < 1_000; i++) {
@@ -70,7 +70,7 @@ class EntryTimeTest {
 
     /** However long the clocks agreed before, or nobody asked. */
     @Test
-    void timeThatHasPassedBeforeDoesNotLetItLeap() {
+    void longIdlePeriodDoesNotAllowEntryTimeToJump() {
         time.millis();
         pass(30 * 24 * HOUR_MS);
         long before = time.millis();
@@ -83,7 +83,7 @@ class EntryTimeTest {
     }
 
     @Test
-    void aWallClockThatIsSetForwardIsCaughtUpWithInTime() {
+    void entryTimeGraduallyCatchesUpWithWallClockSetForward() {
         wallMs += 60_000;
         for (int i = 0; i < 700; i++) {
             pass(1_000);
@@ -94,7 +94,7 @@ class EntryTimeTest {
     }
 
     @Test
-    void aNewLeaderWhoseClockIsBehindGoesOnFromTheLedgersTime() {
+    void newLeaderWithSlowClockContinuesFromLedgerTime() {
         time.lead(wallMs + HOUR_MS);
         pass(100);
 
@@ -110,7 +110,7 @@ class EntryTimeTest {
 
     /** Its process began with a clock that is a month ahead; the others' entries tell how late it is. */
     @Test
-    void aFollowerWhoseClockIsFarAheadGoesOnFromTheTimeOfTheLeaderBefore() {
+    void newLeaderWithFastClockContinuesFromPreviousLeadersTime() {
         long groupsMs = wallMs - 30 * 24 * HOUR_MS;
         hear(groupsMs, 100, 50);
         pass(3_000); // nobody leads
@@ -122,7 +122,7 @@ class EntryTimeTest {
 
     /** After a night without any node the newest entry is of the evening. */
     @Test
-    void entriesThatANodeCatchesUpWithDoNotTellHowLateItIs() {
+    void oldEntriesReplayedDuringCatchUpAreNotUsedAsCurrentTime() {
         long evening = wallMs - 8 * HOUR_MS;
         for (int i = 0; i < 3_000; i++) {
             pass(1);
@@ -133,7 +133,7 @@ class EntryTimeTest {
     }
 
     @Test
-    void aLeaderThatFollowedOnceHasItsOwnTime() {
+    void reelectedLeaderContinuesFromItsOwnEntryTime() {
         hear(wallMs - HOUR_MS, 100, 50);
         long led = time.lead(0);
         pass(60_000);
@@ -143,7 +143,7 @@ class EntryTimeTest {
 
     // A ledger that was begun with a clock that was 30 days ahead
     @Test
-    void aLedgerThatIsWeeksAheadMeetsTheWallClockAgainAndNeverGoesBack() {
+    void entryTimeWeeksAheadConvergesToWallClockWithoutGoingBack() {
         long ahead = 30 * 24 * HOUR_MS;
         long last = time.lead(wallMs + ahead);
         for (long passed = 0; passed < 2 * ahead + HOUR_MS; passed += 10_000) {
@@ -157,7 +157,7 @@ class EntryTimeTest {
     }
 
     @Test
-    void itDoesNotGoBackBetweenTwoLooksEither() {
+    void entryTimeIsMonotonicBetweenFrequentReads() {
         long last = time.lead(wallMs + HOUR_MS);
         pass(120_000);
         last = Math.max(last, time.millis());

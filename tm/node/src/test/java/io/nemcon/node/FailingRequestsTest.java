@@ -91,7 +91,7 @@ class FailingRequestsTest {
     }
 
     @Test
-    void aQuestionThatFailsIsRefusedInWords() throws Exception {
+    void failingQueryIsRefusedWithMessageAndNodeStaysHealthy() throws Exception {
         assertRefused(channel.query(UNANSWERABLE), "the node could not process this request");
         assertRefused(channel.read(UNANSWERABLE, ReadLevel.any()), "the node could not process this request");
         assertHealthy();
@@ -99,7 +99,7 @@ class FailingRequestsTest {
 
     /** That is answered while an entry is applied, where a failure is one of the entry. */
     @Test
-    void aQuestionThatWaitedForAnEntryAndFailsIsRefusedInWords() throws Exception {
+    void queryThatFailsAfterWaitingForEntryIsRefusedWithMessage() throws Exception {
         CompletableFuture<ReadAnswer> read = channel.read(UNANSWERABLE, ReadLevel.session(node.appliedIndex() + 1));
 
         open(channel, 1);
@@ -109,7 +109,7 @@ class FailingRequestsTest {
     }
 
     @Test
-    void whoeverFailsWhenHeIsToldSomethingFailsAlone() throws Exception {
+    void listenerThatThrowsDoesNotAffectNode() throws Exception {
         GroupChannel failing = node.channel("failing");
         CompletableFuture<Void> told = new CompletableFuture<>();
         failing.onNews(new GroupNews() {
@@ -143,7 +143,7 @@ class FailingRequestsTest {
 
     /** Each replica would stop at it, at each start. */
     @Test
-    void whatNobodyCouldReadBackIsNotWrittenIntoTheLog() throws Exception {
+    void commandTooLargeToDecodeIsNotWrittenToLog() throws Exception {
         SessionId session = open(channel, 1);
         List<Long> tooMany = LongStream.rangeClosed(1, LockCommand.Release.CLAIMS_MAX + 1)
                 .boxed()

@@ -45,7 +45,7 @@ class FirstReleaseLedgerTest {
     }
 
     @Test
-    void whatItDecidedIsKnownAndWhatItLeftIsFinished() throws Exception {
+    void outcomesAndUnfinishedBranchesAreReadFromLedgerOfFirstRelease() throws Exception {
         LocalLog log = new LocalLog(LocalLogConfig.of(folder.resolve("ledger")));
         try (LedgerNode node = new LedgerNode(Host.real(), LedgerNodeConfig.embedded(), log, cause -> {})) {
             node.start();

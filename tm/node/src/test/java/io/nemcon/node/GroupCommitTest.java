@@ -37,7 +37,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void theWaitIsAsLongAsTwoEntriesTakeCountedFromTheFirstCommand() {
+    void delayIsTwiceEntryLatencyFromFirstCommand() {
         atWork(32, ENTRY_NS);
 
         assertThat(groupCommit.delayNs(1, 0, 100)).isEqualTo(2 * ENTRY_NS);
@@ -46,21 +46,21 @@ class GroupCommitTest {
     }
 
     @Test
-    void aSlowLogMakesItNoLongerThanTheLimit() {
+    void delayIsCappedWhenLogIsSlow() {
         atWork(32, 100 * WAIT_MAX_NS);
 
         assertThat(sendOne()).isEqualTo(WAIT_MAX_NS);
     }
 
     @Test
-    void aFullEntryGoesHoweverManyCallersThereAre() {
+    void fullBatchIsSentWithoutDelayRegardlessOfCallerCount() {
         atWork(1_000, ENTRY_NS);
 
         assertThat(groupCommit.delayNs(ENOUGH, 0, nowNs)).isZero();
     }
 
     @Test
-    void theOneCallerThatIsLeftSoonWaitsNoMore() {
+    void delaySoonDropsToZeroWhenOneCallerRemains() {
         atWork(32, ENTRY_NS);
 
         assertThat(new long[] {sendOne(), sendOne(), sendOne(), sendOne(), sendOne()})
@@ -69,7 +69,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void afterAPauseTheFirstCommandGoesAtOnce() {
+    void firstCommandAfterIdlePeriodIsNotDelayed() {
         atWork(32, ENTRY_NS);
 
         nowNs += GroupCommit.FORGOTTEN_NS + 1;

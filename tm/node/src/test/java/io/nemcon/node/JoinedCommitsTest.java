@@ -152,7 +152,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void theLastYesDecidesCommitWithTheBranchesOfAll() throws Exception {
+    void lastVoteDecidesCommitIncludingBranchesOfJoinedSessions() throws Exception {
         assertThat(b.request(new SessionCommand.Join(gtrid))).isEqualTo(new Result.Joined(1));
         assertThat(c.request(new SessionCommand.Join(gtrid))).isEqualTo(new Result.Joined(2));
         CompletableFuture<Result> committed = app.commit(gtrid, 60_000);
@@ -172,7 +172,7 @@ class JoinedCommitsTest {
 
     /** Else the next read of a session could be of a state before its own commit. */
     @Test
-    void whenTheAnswerIsGivenTheNodeSaysThatItHasTheDecision() throws Exception {
+    void appliedIndexIncludesDecisionWhenCommitReturns() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Long> answeredAt = app.commit(gtrid, 60_000).thenApply(result -> node.appliedIndex());
         Gtrid asked = next(b.asked);
@@ -183,7 +183,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void theFirstNoDecidesAbort() throws Exception {
+    void firstNoVoteDecidesAbort() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         c.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Result> committed = app.commit(gtrid, 60_000);
@@ -195,7 +195,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void aQuestionWithoutAVoteIsRepeatedAndItsTimeIsBounded() throws Exception {
+    void unansweredVoteRequestIsRepeatedUntilTimeoutAborts() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Result> committed = app.commit(gtrid, 0);
         next(b.asked);
@@ -209,7 +209,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void anOwnerThatWaitsLongIsToldThatItIsUndecidedAndAsksAgain() throws Exception {
+    void longWaitForVotesReturnsUndecidedAndCommitCanBeRetried() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         assertThat(get(app.commit(gtrid, 60_000))).isEqualTo(UNDECIDED);
         CompletableFuture<Result> first = app.commit(gtrid, 60_000);
@@ -221,7 +221,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void whoJoinsWhileOthersVoteIsAskedToo() throws Exception {
+    void sessionThatJoinsDuringVotingIsAlsoAskedToVote() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Result> committed = app.commit(gtrid, 60_000);
         Gtrid asked = next(b.asked);
@@ -233,7 +233,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void theEndOfAJoinedSessionEndsTheWait() throws Exception {
+    void endOfJoinedSessionAbortsPendingCommit() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         c.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Result> committed = app.commit(gtrid, 60_000);
@@ -245,7 +245,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void theNextLeaderKnowsWhoHasJoinedAndAsksThemAgain() throws Exception {
+    void newLeaderRequestsVotesAgainFromAllJoinedSessions() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         c.request(new SessionCommand.Join(gtrid));
         CompletableFuture<Result> lost = app.commit(gtrid, 60_000);
@@ -274,7 +274,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void withoutJoinsItIsDecidedAtOnceAndARepeatHearsTheSame() throws Exception {
+    void commitWithoutJoinsIsDecidedInOneEntryAndIsIdempotent() throws Exception {
         long before = ((Answer.Status) get(app.channel.query(new Query.Status()))).index();
         assertThat(get(app.commit(gtrid, 60_000))).isEqualTo(COMMITTED);
         assertThat(((Answer.Status) get(app.channel.query(new Query.Status()))).index())
@@ -283,7 +283,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void theLeaderAloneSaysWhoHasJoined() {
+    void onlyLeaderMayListJoinedSessionsInDecision() {
         SessionCommand.Decide named =
                 new SessionCommand.Decide(gtrid, Decision.COMMIT, Reason.NONE, List.of(), List.of(b.session));
 
@@ -296,7 +296,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void votesThatCameWhileTheOwnerPreparedCountButDecideNothingWithoutIt() throws Exception {
+    void earlyVotesCountButDecideNothingUntilOwnerCommits() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         get(app.channel.requestVotes(List.of(gtrid)));
         b.votes(Vote.YES);
@@ -312,7 +312,7 @@ class JoinedCommitsTest {
     }
 
     @Test
-    void anEarlyNoIsNotTakenBack() throws Exception {
+    void earlyNoVoteCannotBeChangedToYes() throws Exception {
         b.request(new SessionCommand.Join(gtrid));
         get(app.channel.requestVotes(List.of(gtrid)));
         b.votes(Vote.NO);

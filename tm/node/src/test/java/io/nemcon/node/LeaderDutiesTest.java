@@ -86,7 +86,7 @@ class LeaderDutiesTest {
 
     /** Its client has heard no answer yet, so it sends no heartbeat. */
     @Test
-    void aClientThatRepeatsItsOpeningKeepsItsSession() {
+    void repeatedOpenSessionRenewsLease() {
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         long startNs = Host.real().nanoTime();
         duties.lead(1);
@@ -102,7 +102,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void aFirstEntryThatTheLogDidNotTakeIsProposedAgain() {
+    void leadersFirstEntryIsProposedAgainIfLogWasBusy() {
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         busy = true;
         duties.lead(1);
@@ -122,7 +122,7 @@ class LeaderDutiesTest {
 
     /** Else it would refuse every session: "the group is not formed yet". */
     @Test
-    void aNewGroupIsFormedBeforeItsLeaderLeads() {
+    void leaderBecomesActiveOnlyAfterGroupIsFormed() {
         ledger = new Ledger();
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         lost = 1;
@@ -137,7 +137,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void oneThatLeadsNoMoreProposesNothing() {
+    void formerLeaderProposesNothing() {
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         busy = true;
         duties.lead(1);
@@ -151,7 +151,7 @@ class LeaderDutiesTest {
 
     /** Else nothing would ever end it, and what it left prepared would be pending for good. */
     @Test
-    void aFormerSessionWhoseEndTheLogDidNotTakeEndsByItsLease() {
+    void sessionFromBeforeRestartExpiresByLeaseIfLogRejectsItsEnd() {
         SessionId former = ledger.aliveSessions().get(0).session();
         LeaderDuties duties = duties(LedgerNodeConfig.embedded(), (command, term) -> {
             busy = command.equals(new Command.EndSession(former, EndReason.RESTARTED, 1));
@@ -171,7 +171,7 @@ class LeaderDutiesTest {
 
     /** Two sessions of one process would each hold the other up. */
     @Test
-    void nobodyIsLetInBeforeTheFormerSessionIsOver() {
+    void leaderIsNotReadyUntilSessionFromBeforeRestartHasEnded() {
         SessionId former = ledger.aliveSessions().get(0).session();
         Command restarted = new Command.EndSession(former, EndReason.RESTARTED, 1);
         List<Command> refused = new ArrayList<>();
@@ -193,7 +193,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void aLaterVersionIsPutInForceOnceEveryMemberKnowsIt() {
+    void ledgerVersionIsRaisedOnceEveryMemberSupportsIt() {
         versions = new VersionGate(new LedgerVersions(3, command -> 1), () -> others, new RoutineLog(false));
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         others = null;
@@ -224,7 +224,7 @@ class LeaderDutiesTest {
 
     /** Its clock may be wrong, and it may lead next. */
     @Test
-    void whoeverComesBackIsShownHowTimeGoesThoughNothingHappens() {
+    void idleLeaderWritesSomeEntriesSoThatReturningMemberLearnsLedgerTime() {
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         others = Map.of("tm2", 0, "tm3", 0);
         duties.lead(1);
@@ -241,7 +241,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void anIdleLeaderComparesTheStateOnceAndThenWritesNothingUntilOutcomesAreDue() {
+    void idleLeaderComparesHashOnceAndThenWritesNothingUntilOutcomesExpire() {
         apply(new Command.EndSession(ledger.aliveSessions().get(0).session(), EndReason.CLOSED, 0));
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup().withRetention(Duration.ofHours(1)));
         duties.lead(1);
@@ -257,7 +257,7 @@ class LeaderDutiesTest {
     }
 
     @Test
-    void aLongReservationCostsNoEntriesUntilItIsDue() {
+    void longLockReservationCausesNoEntriesUntilItExpires() {
         SessionId session = ledger.aliveSessions().get(0).session();
         List<LockWant> job = List.of(LockWant.exclusive(new LockName("job")));
         apply(new Command.FromSession(

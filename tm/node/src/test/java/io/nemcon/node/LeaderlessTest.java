@@ -18,7 +18,7 @@ class LeaderlessTest {
     }
 
     @Test
-    void allHearOfALeaderAtOnce() {
+    void allWaitersAreReleasedWhenLeaderIsKnown() {
         List<CompletableFuture<Void>> waiting = List.of(leaderless.await(), leaderless.await());
         leaderless.tick(false);
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
@@ -31,7 +31,7 @@ class LeaderlessTest {
 
     /** This node may be the one that is cut off. */
     @Test
-    void withoutALeaderNobodyWaitsLong() {
+    void waitForLeaderTimesOut() {
         CompletableFuture<Void> early = leaderless.await();
         pass(150);
         CompletableFuture<Void> late = leaderless.await();
@@ -45,7 +45,7 @@ class LeaderlessTest {
 
     /** Who comes back at once, because the leader is gone again, must not keep the apply thread. */
     @Test
-    void whoComesBackMeanwhileWaitsForTheNextTick() {
+    void callerThatWaitsAgainFromCallbackWaitsForNextTick() {
         List<CompletableFuture<Void>> back = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             leaderless.await().thenRun(() -> back.add(leaderless.await()));
@@ -57,7 +57,7 @@ class LeaderlessTest {
     }
 
     @Test
-    void moreThanMayWaitAreAnsweredAtOnce() {
+    void waitersBeyondLimitAreReleasedImmediately() {
         for (int i = 0; i < 10_000; i++) {
             assertThat(leaderless.await()).isNotDone();
         }

@@ -127,7 +127,7 @@ class LedgerNodeTest {
 
     /** A snapshot and a purge bring nothing back and lose nothing. */
     @Test
-    void aSnapshotStandsInForTheEntriesBeforeIt() throws Exception {
+    void restartRecoversStateFromSnapshotAndLaterEntries() throws Exception {
         Gtrid committed;
         try (LedgerNode node = start(LedgerNodeConfig.forGroup())) {
             GroupChannel channel = node.channel("app");
@@ -148,7 +148,7 @@ class LedgerNodeTest {
     }
 
     @Test
-    void manyThreadsGetTheirOwnResults() throws Exception {
+    void concurrentProposalsAreBatchedAndEachGetsItsOwnResult() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.embedded())) {
             GroupChannel channel = node.channel("app");
             SessionId session = open(channel, 1, 60_000);
@@ -197,7 +197,7 @@ class LedgerNodeTest {
      * one is confirmed. The session has no grace to be over: it lives.
      */
     @Test
-    void theLateNewsOfAnOldConnectionsDeathEndNoSessionThatHasANewOne() throws Exception {
+    void lateCloseOfOldConnectionDoesNotEndReconnectedSession() throws Exception {
         HoldingLog log = new HoldingLog(new LocalLog(LocalLogConfig.of(folder)));
         try (LedgerNode node = grudging(log)) {
             GroupChannel before = node.channel("app");
@@ -217,7 +217,7 @@ class LedgerNodeTest {
 
     /** What came by the old connection is confirmed last. */
     @Test
-    void aHeartbeatOfAnOldConnectionThatIsConfirmedLateSaysNothingOfTheNewOne() throws Exception {
+    void lateConfirmedHeartbeatDoesNotRebindSessionToOldConnection() throws Exception {
         HoldingLog log = new HoldingLog(new LocalLog(LocalLogConfig.of(folder)));
         try (LedgerNode node = grudging(log)) {
             GroupChannel before = node.channel("app");
@@ -279,7 +279,7 @@ class LedgerNodeTest {
     }
 
     @Test
-    void theOwnerOfALongPendingTransactionIsAsked() throws Exception {
+    void inquiryAboutPendingTransactionReachesItsOwner() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.forGroup())) {
             GroupChannel owner = node.channel("owner");
             ReceivedEvents events = new ReceivedEvents();
@@ -309,7 +309,7 @@ class LedgerNodeTest {
 
     /** Else its session would live on for its ttl, and what it holds with it. */
     @Test
-    void aConnectionsDeathIsNotForgottenWhileTheLogIsFull() throws Exception {
+    void disconnectWhileLogIsFullIsProcessedLater() throws Exception {
         HoldingLog log = new HoldingLog(new LocalLog(LocalLogConfig.of(folder)));
         try (LedgerNode node = grudging(log)) {
             GroupChannel watching = node.channel("watching");
@@ -334,7 +334,7 @@ class LedgerNodeTest {
 
     /** An agent looks at what is old, and in a group that does nothing else it has to grow old too. */
     @Test
-    void whatWaitsForAnAgentGrowsOldInAnIdleGroup() throws Exception {
+    void ageOfUnfinishedBranchIncreasesInIdleGroup() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.embedded());
                 GroupChannel channel = node.channel("app")) {
             SessionId session = open(channel, 1, 60_000);
@@ -352,7 +352,7 @@ class LedgerNodeTest {
 
     /** An expiry is the leader's own, never taken from outside. */
     @Test
-    void whatOnlyALeaderDecidesIsNotTakenFromAClient() throws Exception {
+    void clientCannotProposeLeaderOnlyCommands() throws Exception {
         try (LedgerNode node = start(LedgerNodeConfig.forGroup())) {
             GroupChannel channel = node.channel("app");
             SessionId session = open(channel, 1, 600_000);
@@ -378,7 +378,7 @@ class LedgerNodeTest {
 
     /** In an application that was upgraded and set back: a new ledger begins with the latest version. */
     @Test
-    void whatALaterReleaseWroteIsNotOpenedByAnOlderOne() throws Exception {
+    void olderReleaseRefusesToOpenLedgerOfNewerVersion() throws Exception {
         int ours = LedgerVersions.OURS.newest();
         int next = ours + 1;
         LedgerVersions later = new LedgerVersions(next, command -> command instanceof Command.OpenSession ? next : 1);

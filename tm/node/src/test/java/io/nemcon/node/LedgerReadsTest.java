@@ -66,7 +66,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void aBoundedReadOfAFreshStateAsksNobodyAndOfAnOldOneTheLeader() {
+    void boundedReadContactsLeaderOnlyIfLocalStateIsTooStale() {
         form();
         CompletableFuture<ReadAnswer> first = reads.read(STATUS, ReadLevel.bounded(100));
         assertThat(first).isNotDone();
@@ -84,7 +84,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void whoReadsAllTheTimeNeverWaits() {
+    void frequentBoundedReadsNeverWait() {
         form();
         reads.read(STATUS, ReadLevel.bounded(100));
         leaderAnswers();
@@ -98,7 +98,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void aNodeThatWasPausedWhileItAskedDoesNotTakeTheAnswerForFresh() {
+    void leaderResponseDelayedByPauseDoesNotSatisfyStalenessBound() {
         form();
         CompletableFuture<ReadAnswer> read = reads.read(STATUS, ReadLevel.bounded(100));
         pass(60_000);
@@ -108,7 +108,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void aNodeThatIsCutOffStillSaysWhatItHasAndHowOldThatIs() {
+    void partitionedNodeServesStaleReadWithItsAgeButFailsBoundedRead() {
         form();
         reads.read(STATUS, ReadLevel.linearizable());
         leaderAnswers();
@@ -123,7 +123,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void aSessionWaitsForItsOwnWrite() {
+    void sessionReadWaitsUntilItsLogIndexIsApplied() {
         form();
         CompletableFuture<ReadAnswer> read = reads.read(STATUS, ReadLevel.session(3));
         apply(new Command.LeaderStarted());
@@ -135,7 +135,7 @@ class LedgerReadsTest {
     }
 
     @Test
-    void aNodeThatStaysBehindSaysSo() {
+    void sessionReadFailsIfNodeDoesNotCatchUpInTime() {
         form();
         CompletableFuture<ReadAnswer> read = reads.read(STATUS, ReadLevel.session(4711));
         pass(400);
@@ -154,12 +154,12 @@ class LedgerReadsTest {
 
     /** A node that waits to be let into its group is asked already. */
     @Test
-    void aNodeWithoutAGroupAnswersNothing() {
+    void readFailsBeforeNodeHasGroupsFirstEntry() {
         assertNotDone(reads.read(STATUS, ReadLevel.any()), "has not received the group's first log entry");
     }
 
     @Test
-    void anAnswerIsOlderAtItsClientThanAtItsNodeAndNeverYounger() {
+    void ageOfReadResultAtClientIncludesAgeAtNodeAndElapsedTime() {
         form();
         reads.read(STATUS, ReadLevel.any());
         CompletableFuture<ReadAnswer> read = reads.read(STATUS, ReadLevel.linearizable());

@@ -70,7 +70,7 @@ class LocksOfANodeTest {
     }
 
     @Test
-    void whoWaitedHearsOfTheGrantBeforeAnythingElseIsDoneAboutTheHoldersEnd() throws Exception {
+    void waiterIsNotifiedOfGrantBeforeHolderIsNotifiedOfSessionEnd() throws Exception {
         try (LedgerNode node = new LedgerNode(
                 Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {})) {
             node.start();

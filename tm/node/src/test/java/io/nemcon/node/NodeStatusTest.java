@@ -54,12 +54,12 @@ class NodeStatusTest {
     }
 
     @Test
-    void itIsReadBack() {
+    void statusSurvivesSerializationRoundTrip() {
         assertThat(NodeStatus.fromBytes(STATUS.toBytes())).isEqualTo(STATUS);
     }
 
     @Test
-    void aStatusThatEndsBeforeTheCertificatesHasNoWarnings() {
+    void statusWithoutTrailingCertificateFieldIsDecodedWithoutWarnings() {
         NodeStatus status = STATUS.on(new NodeStatus.Machine(1, 2, 3, 4, "", Set.of(NodeStatus.Fault.TREE_FAILED)));
         byte[] bytes = status.toBytes();
 
@@ -67,13 +67,13 @@ class NodeStatusTest {
     }
 
     @Test
-    void theFirstReleaseFindsWhatItKnowsAtTheBeginning() {
+    void encodingStartsWithFormatOfFirstRelease() {
         byte[] old = ofTheFirstRelease();
         assertThat(Arrays.copyOf(STATUS.toBytes(), old.length)).isEqualTo(old);
     }
 
     @Test
-    void ofTheFirstReleasesStatusTheRestIsMissing() {
+    void statusOfFirstReleaseIsDecodedWithoutNewerFields() {
         NodeStatus read = NodeStatus.fromBytes(ofTheFirstRelease());
         assertThat(read.appliedIndex()).isEqualTo(400);
         assertThat(read.elections()).isEmpty();

@@ -73,14 +73,14 @@ class ProposalsTest {
 
     /** A lock is released and the next one taken: the second must not wait for the first. */
     @Test
-    void aFewGoAtOnceEachInAnEntryOfItsOwn() {
+    void fewCommandsAreProposedImmediatelyInSeparateEntries() {
         propose(2);
 
         assertThat(entries).containsExactly(1, 1);
     }
 
     @Test
-    void thoseThatComeWhileAsManyEntriesAreUnderWayAsMayBeShareTheNextOne() {
+    void commandsArrivingAtInFlightLimitAreBatchedIntoNextEntry() {
         propose(4);
         propose(40);
         assertThat(entries).containsExactly(1, 1, 1, 1);
@@ -105,7 +105,7 @@ class ProposalsTest {
     }
 
     @Test
-    void callersThatWereAtWorkTogetherShareTheirNextEntry() {
+    void recentlyConcurrentCallersShareNextEntry() {
         manyWereAtWork();
 
         propose(16);
@@ -114,7 +114,7 @@ class ProposalsTest {
     }
 
     @Test
-    void aCommandThatWaitsInVainForOthersGoesWithoutAnybodysHelp() {
+    void incompleteBatchIsFlushedByTimer() {
         manyWereAtWork();
         propose(1);
         assertThat(entries).isEmpty();
@@ -127,7 +127,7 @@ class ProposalsTest {
     }
 
     @Test
-    void nothingWaitsForOthersOnceTheNodeIsClosed() {
+    void closeFlushesIncompleteBatch() {
         manyWereAtWork();
         propose(1);
 
@@ -143,7 +143,7 @@ class ProposalsTest {
     }
 
     @Test
-    void thoseThatHavePatienceGoWithTheNextOneThatHasNone() {
+    void deferrableCommandsAreBatchedWithNextUrgentCommand() {
         proposePatient(2);
         assertThat(entries).isEmpty();
 
@@ -153,7 +153,7 @@ class ProposalsTest {
     }
 
     @Test
-    void patienceEndsInTime() {
+    void deferredCommandIsFlushedByTimer() {
         proposePatient(1);
         timer.remove().run(); // it may have come just before
         assertThat(entries).isEmpty();
@@ -165,7 +165,7 @@ class ProposalsTest {
     }
 
     @Test
-    void whoeverLosesPatienceWithAnEntryGoesWhenThatIsApplied() {
+    void commandMadeUrgentByAppliedEntryIsFlushedImmediately() {
         propose(1);
         proposePatient(1);
         assertThat(entries).containsExactly(1);
@@ -177,14 +177,14 @@ class ProposalsTest {
     }
 
     @Test
-    void manyAreWorthAnEntryHoweverPatient() {
+    void manyDeferrableCommandsAreFlushedImmediately() {
         proposePatient(8);
 
         assertThat(entries).containsExactly(8);
     }
 
     @Test
-    void thoseThatHavePatienceAreNotTakenForCallers() {
+    void deferrableCommandsDoNotCountAsConcurrentCallers() {
         int enough = LedgerNodeConfig.forGroup().commandsEnough();
         propose(4 + enough);
         nanos += TimeUnit.MILLISECONDS.toNanos(1);
@@ -206,7 +206,7 @@ class ProposalsTest {
     }
 
     @Test
-    void manyCallersAreAnsweredByAnotherThreadOnlyIfTheNextEntryWaits() {
+    void largeBatchIsCompletedOnAnotherThreadOnlyIfNextEntryIsWaiting() {
         manyWereAtWork();
         List<CompletableFuture<Result>> first = proposeAsClients(16);
         List<CompletableFuture<Result>> second = proposeAsClients(32);

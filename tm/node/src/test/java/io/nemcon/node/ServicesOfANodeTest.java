@@ -91,7 +91,7 @@ class ServicesOfANodeTest {
     }
 
     @Test
-    void whatNobodyRenewsIsEndedByTheLeader() throws Exception {
+    void leaderExpiresInstanceWhoseTtlIsNotRenewed() throws Exception {
         try (LedgerNode node = start()) {
             GroupChannel channel = node.channel("app");
             SessionId session = open(channel, 1);
@@ -106,7 +106,7 @@ class ServicesOfANodeTest {
 
     /** The log is applied again, and the history with it. */
     @Test
-    void aWatcherGoesOnWhereHeWasAfterTheNodeWasStartedAnew() throws Exception {
+    void watcherResumesFromItsPositionAfterNodeRestart() throws Exception {
         Heard heard = new Heard();
         SessionId session;
         try (LedgerNode node = start()) {
@@ -129,7 +129,7 @@ class ServicesOfANodeTest {
     }
 
     @Test
-    void aWatcherIsToldEverySecondThatNothingHasHappened() throws Exception {
+    void watcherWithoutMatchingChangesGetsProgressNotifications() throws Exception {
         try (LedgerNode node = start()) {
             GroupChannel channel = node.channel("app");
             Heard heard = new Heard();

@@ -224,7 +224,7 @@ class SessionExpiryTest {
     }
 
     @Test
-    void leadersThatEachServeBrieflyWaitTwiceTheTimeToLiveTogether() {
+    void sessionExpiresAfterTwiceItsTtlUnderShortLivedLeaders() {
         assertThat(servedUntilTheEnd(2_200)).isBetween(2L * TTL_MS, 2L * TTL_MS + 2_500);
     }
 
@@ -266,7 +266,7 @@ class SessionExpiryTest {
 
     /** As after a transfer of leadership that failed. */
     @Test
-    void aLeaderThatStartsAgainInTheSameTermStillWithdrawsItsNote() {
+    void heartbeatClearsLoggedSilenceAfterLeaderRestartsInSameTerm() {
         electNext();
         run(8_000);
         elect(leader);
@@ -276,7 +276,7 @@ class SessionExpiryTest {
     }
 
     @Test
-    void aNoteIsNotBelievedByANodeThatMissedItsWithdrawalInASnapshot() {
+    void nodeRestoredFromSnapshotIgnoresOutdatedRecordOfSessionSilence() {
         electNext();
         run(8_000);
         Member away = members.get((members.indexOf(leader) + 1) % members.size());

@@ -49,7 +49,7 @@ class SharedConfirmationTest {
     }
 
     @Test
-    void manyHeartbeatsAreOneQuestionAndTheFirstDoesNotWait() {
+    void heartbeatsShareOneLeadershipCheckAndFirstIsNotDelayed() {
         beat(0);
         assertThat(asked).hasSize(1);
         for (int number = 1; number <= 100; number++) {
@@ -72,7 +72,7 @@ class SharedConfirmationTest {
 
     /** One that came after the question is not confirmed by its answer: another node may lead since. */
     @Test
-    void aHeartbeatAfterTheQuestionWaitsForTheNextOne() {
+    void heartbeatArrivingAfterCheckStartedWaitsForNextCheck() {
         beat(0);
         beat(1);
         timePasses();
@@ -84,7 +84,7 @@ class SharedConfirmationTest {
     }
 
     @Test
-    void aRefusalOrAFailureReachesThoseWhomItConcerns() {
+    void failedCheckOrCallbackFailsOnlyAffectedHeartbeats() {
         CompletableFuture<Boolean> refused = beat(0);
         asked.remove().failed("no leader confirmed it");
         assertThatThrownBy(refused::join).hasRootCauseInstanceOf(GroupException.class);
@@ -101,7 +101,7 @@ class SharedConfirmationTest {
     }
 
     @Test
-    void nobodyWaitsForAClosedTimer() {
+    void heartbeatsAreCheckedImmediatelyAfterClose() {
         beat(0);
         beat(1);
         closed = true;

@@ -42,7 +42,7 @@ class TicksTest {
     }
 
     @Test
-    void anIdleNodeIsSeldomWokenUntilThereIsSomethingToDo() {
+    void idleNodeTicksSlowlyUntilThereIsWork() {
         ticks.start();
         idle = true;
         tick();
@@ -56,7 +56,7 @@ class TicksTest {
     }
 
     @Test
-    void aBusyApplyThreadIsAskedOnceAndOneWithoutRoomAgain() {
+    void tickIsQueuedOnlyOnceAndRetriedIfApplyQueueWasFull() {
         ticks.start();
         full = true;
         tick();

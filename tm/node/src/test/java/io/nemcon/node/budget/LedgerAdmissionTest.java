@@ -164,7 +164,7 @@ class LedgerAdmissionTest {
     }
 
     @Test
-    void aReleaseMakesRoomButALateCopyOfTheRefusedRequestTakesNoLock() {
+    void releaseFreesBudgetButRetransmittedRefusedRequestTakesNoLock() {
         fill(next -> lock(ads, next));
         long refused = number;
 
@@ -187,7 +187,7 @@ class LedgerAdmissionTest {
     }
 
     @Test
-    void theRepeatOfARequestThatIsAppliedOrUnderWayGetsItsFirstAnswer() {
+    void retryOfAppliedOrInFlightRequestGetsOriginalResultDespiteFullBudget() {
         List<Command> applied = List.of(
                 lock(ads, 10),
                 register(ads, 1, 1),

@@ -44,7 +44,7 @@ class HelpedThreadTest {
 
     /** To wake a thread for each of many short tasks takes longer than they do. */
     @Test
-    void oneThreadDoesAllThatComesWhileItGetsOn() {
+    void singleThreadRunsAllTasksWhileItMakesProgress() {
         workforce.execute(() -> {
             workforce.execute(() -> ran.add("second"));
             workforce.execute(() -> ran.add("third"));
@@ -59,7 +59,7 @@ class HelpedThreadTest {
     }
 
     @Test
-    void anotherOneHelpsWhenNoTaskWasTakenFromOneLookToTheNext() {
+    void helperThreadStartsIfNoTaskWasTakenBetweenTwoChecks() {
         workforce.execute(() -> {
             workforce.execute(() -> ran.add("by the helper"));
             due.remove().run(); // this task was taken since the last look

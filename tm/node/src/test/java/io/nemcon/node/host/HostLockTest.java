@@ -25,7 +25,7 @@ class HostLockTest {
     private int entries;
 
     @Test
-    void oneThreadAtATimeHasItAndNobodyIsForgotten() throws Exception {
+    void lockIsMutuallyExclusiveAndEveryWaiterAcquiresIt() throws Exception {
         int threads = 8;
         int times = 5_000;
         List<Host.Worker> workers = new ArrayList<>();
@@ -57,7 +57,7 @@ class HostLockTest {
 
     /** A wake-up that gets lost shows only where nobody comes after who could make up for it. */
     @Test
-    void theLastOneToWaitIsWokenToo() throws Exception {
+    void lastWaiterNeverMissesItsWakeUp() throws Exception {
         int rounds = 20_000;
         List<HostLock> locks = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
@@ -93,7 +93,7 @@ class HostLockTest {
     }
 
     @Test
-    void whoeverHasItMayTakeItAgainAndFreesItWithTheLastUnlock() throws Exception {
+    void lockIsReentrantAndReleasedByLastUnlock() throws Exception {
         lock.lock();
         lock.lock();
         CompletableFuture<Void> taken = takenByAnother();
@@ -117,7 +117,7 @@ class HostLockTest {
     }
 
     @Test
-    void anInterruptIsKeptUntilItIsTaken() throws Exception {
+    void interruptWhileWaitingIsDeferredUntilLockIsAcquired() throws Exception {
         lock.lock();
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
         Host.Worker worker = host.start("interrupted", () -> {
@@ -139,7 +139,7 @@ class HostLockTest {
     }
 
     @Test
-    void whoeverDoesNotHaveItCannotFreeIt() {
+    void unlockByNonOwnerThrows() {
         assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
     }
 }

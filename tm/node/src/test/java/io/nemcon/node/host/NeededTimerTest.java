@@ -40,7 +40,7 @@ class NeededTimerTest {
     });
 
     @Test
-    void itRunsWhileThereIsSomethingToDoAndNoLonger() {
+    void timerRunsOnlyWhileThereIsWork() {
         assertThat(hand.scheduled).isEmpty();
         work = 3;
 
@@ -61,7 +61,7 @@ class NeededTimerTest {
 
     /** Whoever gives it work in that moment has found it running, and counts on it. */
     @Test
-    void workThatComesWhileItGoesToSleepWakesIt() {
+    void workArrivingWhileTimerGoesIdleReschedulesIt() {
         boolean[] comes = {true};
         NeededTimer[] late = new NeededTimer[1];
         late[0] = new NeededTimer(

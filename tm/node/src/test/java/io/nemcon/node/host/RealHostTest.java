@@ -78,7 +78,7 @@ class RealHostTest {
     }
 
     @Test
-    void aTimerRunsWhatIsDueFirstAndOfEqualsWhatWasGivenFirst() throws Exception {
+    void timerRunsTasksByDueTimeAndThenInSubmissionOrder() throws Exception {
         Host.Timer timer = timer();
         List<String> ran = Collections.synchronizedList(new ArrayList<>());
         CountDownLatch all = new CountDownLatch(3);
@@ -122,7 +122,7 @@ class RealHostTest {
     }
 
     @Test
-    void aClosedTimerDropsWhatIsDueLaterAndTakesNothing() throws Exception {
+    void closedTimerDropsPendingTasksAndRejectsNewOnes() throws Exception {
         Host.Timer timer = timer();
         List<String> ran = Collections.synchronizedList(new ArrayList<>());
         Held running = new Held();
@@ -148,7 +148,7 @@ class RealHostTest {
     }
 
     @Test
-    void aWorkforceWhereNobodyMayWaitBeginsATaskAtOnceOrDoesNotTakeIt() throws Exception {
+    void poolWithoutQueueStartsTaskImmediatelyOrRejectsIt() throws Exception {
         Host.Workforce two = workforce(2, 0);
         Held first = new Held();
         Held second = new Held();
@@ -164,7 +164,7 @@ class RealHostTest {
     }
 
     @Test
-    void aWorkforceMakesAllItsThreadsBeforeATaskWaitsAndLetsNoMoreWaitThanMay() throws Exception {
+    void poolStartsAllThreadsBeforeQueuingAndRejectsTasksBeyondQueueLimit() throws Exception {
         Host.Workforce two = workforce(2, 1);
         Held first = new Held();
         Held second = new Held();
@@ -183,7 +183,7 @@ class RealHostTest {
     }
 
     @Test
-    void aTaskGoesToAnIdleThreadBeforeOneIsMade() throws Exception {
+    void idleThreadIsReusedBeforeNewThreadIsCreated() throws Exception {
         Host.Workforce four = workforce(4, 1);
         Set<String> threads = ConcurrentHashMap.newKeySet();
         for (int i = 0; i < 20; i++) {
@@ -210,7 +210,7 @@ class RealHostTest {
     }
 
     @Test
-    void aClosedWorkforceTakesNothingAndRunsWhatItTook() throws Exception {
+    void closedPoolRejectsNewTasksAndRunsQueuedOnes() throws Exception {
         Host.Workforce one = workforce(1, 1);
         Held first = new Held();
         CountDownLatch waited = new CountDownLatch(1);
@@ -225,7 +225,7 @@ class RealHostTest {
     }
 
     @Test
-    void whoeverAsksForASharedWorkforceByItsNameHasTheSameThreadsUntilTheLastOneClosesIt() throws Exception {
+    void sharedPoolIsSharedByNameUntilLastUserClosesIt() throws Exception {
         Host.Workforce first = host.sharedWorkforce("shared", 1, 1);
         Host.Workforce second = host.sharedWorkforce("shared", 1, 1);
         Held held = new Held();
@@ -248,7 +248,7 @@ class RealHostTest {
     }
 
     @Test
-    void aTaskThatFailsInAnyWayCostsASharedWorkforceNoThread() throws Exception {
+    void sharedPoolKeepsRunningAfterTaskThrowsError() throws Exception {
         Host.Workforce shared = host.sharedWorkforce("bears it", 1, 100);
         shared.execute(() -> {
             throw new AssertionError("on purpose");
@@ -261,7 +261,7 @@ class RealHostTest {
     }
 
     @Test
-    void othersHelpAThreadOfASharedWorkforceThatIsHeldUp() throws Exception {
+    void sharedPoolAddsThreadsWhenItsThreadsAreBlocked() throws Exception {
         Host.Workforce shared = host.sharedWorkforce("with help", 3, 100);
         Held first = new Held();
         Held second = new Held();
@@ -291,7 +291,7 @@ class RealHostTest {
     }
 
     @Test
-    void anInterruptedWorkerThrowsWhereItWaitsAndTheFutureStaysAsItIs() throws Exception {
+    void interruptEndsWorkersAwaitAndLeavesFutureIncomplete() throws Exception {
         CompletableFuture<Void> never = new CompletableFuture<>();
         CompletableFuture<String> ended = new CompletableFuture<>();
         CountDownLatch begun = new CountDownLatch(1);
@@ -389,7 +389,7 @@ class RealHostTest {
     }
 
     @Test
-    void anInterruptThatArrivesAsAWaitEndsDoesNotOutlastIt() throws Exception {
+    void interruptRacingWithEndOfWaitLeavesNoInterruptFlagSet() throws Exception {
         for (int i = 0; i < 300; i++) {
             CompletableFuture<Void> answer = new CompletableFuture<>();
             CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -426,7 +426,7 @@ class RealHostTest {
     }
 
     @Test
-    void whoWaitsIsToldWhatTheFutureSaysOrThatItsTimeIsOver() throws Exception {
+    void awaitReturnsResultOrThrowsFailureOrTimesOut() throws Exception {
         CompletableFuture<String> never = new CompletableFuture<>();
         IllegalStateException why = new IllegalStateException("planted");
 
@@ -439,7 +439,7 @@ class RealHostTest {
     }
 
     @Test
-    void whoWaitsForTheEndAloneKeepsAnInterruptForLater() {
+    void awaitDoneIsUninterruptibleAndPreservesInterruptFlag() {
         CompletableFuture<Void> slow = new CompletableFuture<>();
         Thread waiting = Thread.currentThread();
         waiting.interrupt();
@@ -457,7 +457,7 @@ class RealHostTest {
     }
 
     @Test
-    void whoWaitsForTheEndAloneDoesNotCareWhichOneItIs() {
+    void awaitDoneReturnsNormallyForCancelledOrFailedFuture() {
         CompletableFuture<Void> cancelled = new CompletableFuture<>();
         cancelled.cancel(false);
         CompletableFuture<Void> fails = new CompletableFuture<>();

@@ -95,7 +95,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void whoFinishesWhatAKilledApplicationLeft() {
+    void historyShowsWhichSessionFinishedEachBranch() {
         Gtrid gtrid = tx(1);
         decide(shop, gtrid, Decision.COMMIT, Reason.NONE, ORDERS, STOCK);
         finish(shop, gtrid, ORDERS);
@@ -110,7 +110,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void whoWantedAnotherDecisionCameTooLate() {
+    void conflictingLaterDecisionIsRecordedAsTooLate() {
         Gtrid gtrid = tx(1);
         ask(agent, new SessionCommand.Join(gtrid));
         decide(agent, gtrid, Decision.ABORT, Reason.OWNER_UNKNOWN, ORDERS);
@@ -122,7 +122,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void aDatabaseIsAskedAndAnswers() {
+    void lastResourceQueryAndAnswerAreRecordedOnce() {
         Gtrid gtrid = tx(1);
         ask(shop, new DeciderCommand.DecidesIn(List.of(STOCK)));
         apply(new Command.EndSession(shop, EndReason.CLOSED, 0));
@@ -134,7 +134,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void theDatabasesOfAnUnfinishedTransactionOutlastItsEvents() {
+    void finishedResourcesOfUnfinishedTransactionAreShownAfterItsEventsAreEvicted() {
         apply(new Command.RaiseVersion(LedgerVersions.WITH_USED_DATABASES));
         decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS, STOCK);
         finish(shop, tx(1), ORDERS);
@@ -149,7 +149,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void anIncidentKeepsTheDatabasesOfItsTransactionWhenThatIsFinishedAndInASnapshot() {
+    void incidentKeepsFinishedResourcesOfItsTransactionAfterCompletionAndSnapshot() {
         ResourceName billing = new ResourceName("billing");
         apply(new Command.RaiseVersion(LedgerVersions.WITH_USED_DATABASES));
         decide(shop, tx(1), Decision.COMMIT, Reason.NONE, ORDERS, STOCK, billing);
@@ -229,7 +229,7 @@ class RecentHistoryTest {
 
     /** Each of them takes memory too, and there may be a thousand. */
     @Test
-    void aDecisionThatNamesManyLocksTakesThePlaceOfSeveralEvents() {
+    void decisionWithManyLocksCountsAsSeveralEventsTowardsLimit() {
         decide(shop, tx(1), Decision.ABORT, Reason.APPLICATION);
         List<Long> locks = LongStream.rangeClosed(1, 200).boxed().toList();
         ask(shop, new SessionCommand.Decide(tx(2), Decision.COMMIT, Reason.NONE, List.of(), List.of(), locks));
@@ -237,7 +237,7 @@ class RecentHistoryTest {
     }
 
     @Test
-    void aPageIsToldOfWhatItShowsAlone() {
+    void changeCounterAdvancesOnlyForAffectedTopic() {
         long locks = history.changes().count(Topic.LOCKS);
         long transactions = history.changes().count(Topic.TRANSACTIONS);
         decide(shop, tx(1), Decision.ABORT, Reason.APPLICATION);

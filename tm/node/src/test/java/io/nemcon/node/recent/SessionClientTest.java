@@ -23,7 +23,7 @@ class SessionClientTest {
     }
 
     @Test
-    void anAnnouncementBeginsLikeThatOfAnEarlierReleaseWhichHasNoRisks() {
+    void versionAnnouncementWithRisksIsCompatibleWithEarlierRelease() {
         byte[] earlier = new ByteWriter().writeString("1.1").toByteArray();
         byte[] announcement = SessionClient.encodeVersion("1.1", RISKS);
 
@@ -33,7 +33,7 @@ class SessionClientTest {
     }
 
     @Test
-    void aListBeginsLikeThatOfAnEarlierReleaseWhichHasNoRisks() {
+    void clientListWithRisksIsCompatibleWithEarlierRelease() {
         List<SessionClient> clients = List.of(
                 new SessionClient(new SessionId(7), "10.0.0.7", "shop", "1.0"),
                 new SessionClient(new SessionId(8), "10.0.0.8", "shop", "1.1", RISKS));
@@ -45,7 +45,7 @@ class SessionClientTest {
     }
 
     @Test
-    void longSubjectsAreCutAndThoseThatDoNotFitAreCounted() {
+    void longRiskSubjectsAreTruncatedAndOmittedEntriesAreCounted() {
         Entry entry = new Entry("self-invocation", "\uD83D\uDE00".repeat(200), "open");
 
         RiskReport report = RiskReport.of(Collections.nCopies(25, entry));

@@ -187,7 +187,7 @@ class WatchesTest {
     }
 
     @Test
-    void firstComesTheStateAndThenEachChangeOnce() {
+    void watcherGetsInitialStateAndThenEachChangeOnce() {
         Node node = new Node();
         log.add(List.of(up("cart", 1, 1), up("search", 1, 1)));
         node.applyAll();
@@ -205,7 +205,7 @@ class WatchesTest {
     }
 
     @Test
-    void aWatcherThatFailsIsToldNothingMoreAndTheOthersAll() {
+    void watcherThatThrowsIsDroppedAndOthersGetAllChanges() {
         Node node = new Node();
         List<WatchNews> toldToFailing = new ArrayList<>();
         node.watches.open("somebody", ALL, WatchPoint.NOWHERE, new WatchListener() {
@@ -232,7 +232,7 @@ class WatchesTest {
     }
 
     @Test
-    void whatCameAndWentWhileAwayIsToldByAnotherNode() {
+    void watcherResumingOnAnotherNodeGetsMissedChanges() {
         Node one = new Node();
         Node other = new Node();
         log.add(List.of(up("cart", 1, 1)));
@@ -259,7 +259,7 @@ class WatchesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aNodeThatHasJustStartedTellsItOnceItHasReadItsLog(boolean fromSnapshot) {
+    void startingNodeDeliversMissedChangesAfterReplayingItsLog(boolean fromSnapshot) {
         Node one = new Node();
         log.add(List.of(up("cart", 1, 1)));
         one.applyAll();
@@ -288,7 +288,7 @@ class WatchesTest {
     }
 
     @Test
-    void whereTheHistoryIsGoneTheStateComesInItsPlace() {
+    void watcherGetsFullStateIfMissedChangesWereEvicted() {
         Node node = new Node();
         Person person = new Person(ALL);
         Watch watch = person.watch(node);
@@ -307,7 +307,7 @@ class WatchesTest {
     }
 
     @Test
-    void whoIsSlowHoldsNobodyUpAndHearsItLater() {
+    void slowWatcherDoesNotBlockOthersAndCatchesUpLater() {
         Node node = new Node();
         Person slow = new Person(ALL);
         Person quick = new Person(ALL);
@@ -328,7 +328,7 @@ class WatchesTest {
     }
 
     @Test
-    void silenceIsNoAnswer() {
+    void progressNotificationAdvancesWatcherWithoutMatchingChanges() {
         Node node = new Node();
         Person person = new Person(Topics.service(new ServiceName("cart")));
         person.watch(node);
@@ -345,7 +345,7 @@ class WatchesTest {
     }
 
     @Test
-    void thePointOfAnotherGroupSaysNothing() {
+    void watchPositionFromAnotherGroupLeadsToFullState() {
         Node node = new Node();
         log.add(List.of(up("cart", 1, 1)));
         node.applyAll();
@@ -359,7 +359,7 @@ class WatchesTest {
 
     /** One entry ends a session with thousands of instances: its changes come in parts and count as one. */
     @Test
-    void changesOfOneEntryCountTogether() {
+    void allChangesOfLargeEntryReachWatcher() {
         Node node = new Node();
         Person person = new Person(ALL);
         List<Change> many = new ArrayList<>();
@@ -375,7 +375,7 @@ class WatchesTest {
     }
 
     @Test
-    void aPartCountsAlsoWhereTheRestOfItsEntryIsOfNoInterest() {
+    void fullBatchOfChangesTakesEffectEvenIfRestOfEntryIsFilteredOut() {
         Node node = new Node(10_000);
         Person person = new Person(Topics.service(new ServiceName("cart")));
         person.watch(node);
@@ -395,7 +395,7 @@ class WatchesTest {
     }
 
     @Test
-    void tooManyWatchesOfOneConnectionAreRefusedByName() {
+    void watchesBeyondConnectionLimitAreRefusedWithNameOfLimit() {
         Node node = new Node();
         Person person = new Person(ALL);
         for (int i = 0; i <= Watches.WATCHES_PER_OWNER_MAX; i++) {
@@ -411,7 +411,7 @@ class WatchesTest {
 
     /** Nodes that lag, restart and overflow; watchers that are busy and move from one node to another. */
     @Test
-    void atEachPointAWatcherKnowsTheStateOfThatPoint() {
+    void watcherStateMatchesLogAtEveryPositionUnderRandomEvents() {
         int freshStates = 0;
         int points = 0;
         for (int seed = 1; seed <= 60; seed++) {

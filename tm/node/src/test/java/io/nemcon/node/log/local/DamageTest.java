@@ -23,7 +23,7 @@ class DamageTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void aTornLastRecordIsCutWhereverItIsTorn() throws Exception {
+    void tornLastRecordIsTruncatedAtAnyTearOffset() throws Exception {
         live("a", "b");
         int before = endOfRecords();
         dieAfter("the torn one");
@@ -41,7 +41,7 @@ class DamageTest {
 
     /** The end reached the disk and the beginning did not. */
     @Test
-    void aTornLastRecordIsCutAlsoWhereItsEndSurvived() throws Exception {
+    void tornLastRecordIsTruncatedEvenIfItsEndIsIntact() throws Exception {
         live("a", "b");
         int before = endOfRecords();
         dieAfter("the torn one");
@@ -58,7 +58,7 @@ class DamageTest {
     }
 
     @Test
-    void whatWasCutNeverComesBack() throws Exception {
+    void truncatedRecordIsErasedAndNeverReappears() throws Exception {
         live("a");
         int before = endOfRecords();
         dieAfter("x".repeat(300));
@@ -75,7 +75,7 @@ class DamageTest {
 
     /** Whoever can put bytes into an entry must not be able to make a torn tail look like damage. */
     @Test
-    void aCopyOfARecordInsideATornEntryIsNoRecord() throws Exception {
+    void recordBytesEmbeddedInTornEntryAreNotReadAsRecord() throws Exception {
         OpenedLog opened = open();
         opened.commit("a", "b");
         byte[] records = disk.content(FIRST_SEGMENT);
@@ -94,7 +94,7 @@ class DamageTest {
     }
 
     @Test
-    void aBadRecordBeforeAGoodOneIsRefusedByFileAndOffsetWhicheverByteIsBad() throws Exception {
+    void corruptRecordBeforeValidRecordIsRefusedWithFileAndOffset() throws Exception {
         OpenedLog killed = open();
         killed.commit("a");
         int from = endOfRecords();
@@ -118,7 +118,7 @@ class DamageTest {
 
     /** FORMAT says that the last record was on the disk. */
     @Test
-    void aBadLastRecordOfALogThatWasClosedIsDamageAndNoTornTail() throws Exception {
+    void corruptLastRecordAfterCleanCloseIsRefusedInsteadOfTruncated() throws Exception {
         live("a", "b");
         byte[] damaged = disk.content(FIRST_SEGMENT);
         damaged[endOfRecords() - 1] ^= 1;
@@ -166,7 +166,7 @@ class DamageTest {
     }
 
     @Test
-    void theSegmentOfAnotherLogIsNotReadAsThisOnes() throws Exception {
+    void segmentOfAnotherLogIsRefused() throws Exception {
         SimulatedDisk other = new SimulatedDisk();
         try (OpenedLog opened = OpenedLog.on(CONFIG, other.process())) {
             opened.commit("foreign");
@@ -177,7 +177,7 @@ class DamageTest {
     }
 
     @Test
-    void aRecordOfAnotherPlaceOfThisLogIsNoRecord() throws Exception {
+    void recordCopiedToAnotherOffsetIsIgnored() throws Exception {
         live("a");
         int end = endOfRecords();
         byte[] content = disk.content(FIRST_SEGMENT);
@@ -189,7 +189,7 @@ class DamageTest {
     }
 
     @Test
-    void recordsOfATermThatFormatDoesNotKnowYetAreRefused() throws Exception {
+    void recordsWithHigherTermThanFormatFileAreRefused() throws Exception {
         live("a");
         byte[] older = disk.content(FormatFile.FILE);
         live("b");
@@ -212,7 +212,7 @@ class DamageTest {
     }
 
     @Test
-    void randomGarbageBehindTheLastRecordIsCut() throws Exception {
+    void randomGarbageAfterLastRecordIsTruncated() throws Exception {
         Random random = new Random(7);
         for (int round = 0; round < 20; round++) {
             live("r" + round);

@@ -22,7 +22,7 @@ class DiskFaultTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void aForceThatFailsAcknowledgesNothingAndEndsTheLogWithoutASecondForce() throws Exception {
+    void failedFsyncAcknowledgesNothingAndStopsLogWithoutRetry() throws Exception {
         OpenedLog opened = open();
         opened.commit("a");
         disk.failForcesOf(SEGMENTS);
@@ -43,7 +43,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void everyProposalIsAnsweredThoughOnlyTheFirstOfTheirRecordsWasWritten() throws Exception {
+    void failedFsyncFailsAllProposalsOfBatchThatSpansSeveralRecords() throws Exception {
         OpenedLog opened = open();
         opened.commit("a");
         disk.failForcesOf(SEGMENTS);
@@ -57,7 +57,7 @@ class DiskFaultTest {
 
     /** The bytes of a failed force look clean to the system, and are not on the disk. */
     @Test
-    void whatIsReadBackAfterAFailedForceIsMadeDurableBeforeItCounts() throws Exception {
+    void entriesRecoveredAfterFailedFsyncAreMadeDurableOnOpen() throws Exception {
         OpenedLog opened = open();
         opened.commit("a");
         disk.failForcesOf(SEGMENTS);
@@ -74,7 +74,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void aWriteThatFailsEndsTheLogTheSameWay() throws Exception {
+    void failedWriteStopsLogWithUnknownOutcome() throws Exception {
         OpenedLog opened = open();
         disk.failWritesOf(SEGMENTS);
         assertThat(opened.propose("a").failure).isEqualTo(ProposeFailure.UNKNOWN);
@@ -90,7 +90,7 @@ class DiskFaultTest {
     /** By a callback on the very thread that writes, so closing can't wait for the log's own thread. */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aForceThatFailsWhileTheLogIsClosedIsAFailureToo() throws Exception {
+    void failedFsyncDuringCloseIsReportedAsFailure() throws Exception {
         OpenedLog opened = open();
         Thread own = Thread.currentThread();
         opened.commitOnThisThread("a");
@@ -108,7 +108,7 @@ class DiskFaultTest {
     }
 
     @Test
-    void anOpeningThatCannotForceIsRefusedWithAWayOut() throws Exception {
+    void failedFsyncOnOpenIsReportedWithRemedy() throws Exception {
         open().close();
         disk.failForcesOf(name -> true);
         assertThatThrownBy(this::open)
@@ -146,7 +146,7 @@ class DiskFaultTest {
 
     /** The room ends in the midst of making the segment. */
     @Test
-    void aSegmentThatCouldNotBeFilledLeavesNothingBehind() throws Exception {
+    void failedSegmentPreallocationLeavesNoTemporaryFile() throws Exception {
         try (OpenedLog opened = open()) {
             opened.commit("0".repeat(590), "1".repeat(590), "2".repeat(590));
             disk.failForcesOf(name -> {

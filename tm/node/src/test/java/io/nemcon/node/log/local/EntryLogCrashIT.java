@@ -15,7 +15,7 @@ class EntryLogCrashIT {
     private static final int FIRST_SEED = Integer.getInteger("nemcon.seed", 0);
 
     @Test
-    void aPowerCutAtEveryStepOfALifeLosesNothing() {
+    void powerLossAtAnyDiskOperationLosesNoEntry() {
         RestartedEntryLog counted = new RestartedEntryLog(new Random(1));
         counted.live(25);
         int before = counted.disk.steps();
@@ -35,7 +35,7 @@ class EntryLogCrashIT {
     }
 
     @Test
-    void aPowerCutAtEveryStepOfTheFirstOpeningLeavesAFolderThatOpens() {
+    void logOpensAfterPowerLossAtAnyStepOfItsCreation() {
         for (int step = 1; step <= 30; step++) {
             RestartedEntryLog lives = new RestartedEntryLog(new Random(step));
             lives.liveUntilStep(step, 1);
@@ -47,7 +47,7 @@ class EntryLogCrashIT {
     }
 
     @Test
-    void overManyLivesWithManyFaultsNothingIsLost() {
+    void noEntryIsLostOverManyRestartsWithRandomFaults() {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             runSeed(seed, lives -> {});
         }
@@ -55,7 +55,7 @@ class EntryLogCrashIT {
 
     /** The bug is planted in the disk, which is the same for whoever is above it. */
     @Test
-    void aLogThatDoesNotForceItsRecordsIsCaught() {
+    void crashTestDetectsLogThatSkipsFsync() {
         for (int seed = 0; seed < SEEDS; seed++) {
             int now = seed;
             AssertionError caught = catchThrowableOfType(

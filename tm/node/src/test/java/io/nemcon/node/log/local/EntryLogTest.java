@@ -50,7 +50,7 @@ class EntryLogTest {
     }
 
     @Test
-    void anEntryIsOneWriteThatIsForcedOnce() throws Exception {
+    void appendNeedsOneWriteAndOneFsync() throws Exception {
         try (EntryLog log = open()) {
             log.append(1, entries(1, 1));
             long before = disk.forcesOf(name -> true);
@@ -80,7 +80,7 @@ class EntryLogTest {
     }
 
     @Test
-    void aMissingSegmentIsNoticedIfAnEntryWasInIt() throws Exception {
+    void missingSegmentWithEntriesIsDetected() throws Exception {
         write();
         List<Long> segments = FileNames.segments(disk.names());
         for (long first : segments.subList(0, segments.size() - 1)) {
@@ -96,7 +96,7 @@ class EntryLogTest {
     }
 
     @Test
-    void aFlippedBitIsNoticedAndWhatIsBeforeItCanStillBeRead() throws Exception {
+    void bitFlipIsDetectedAndEarlierEntriesStayReadable() throws Exception {
         write();
         List<Long> segments = FileNames.segments(disk.names());
         String name = FileNames.segment(segments.get(2));
@@ -135,7 +135,7 @@ class EntryLogTest {
     }
 
     @Test
-    void aLogThatSomebodyOpenedAfterItWasReadIsRefused() throws Exception {
+    void logOpenedByAnotherProcessAfterBeingReadIsRefused() throws Exception {
         write();
         LogFiles files = disk.process();
         StoredEntries read = StoredEntries.of(files, UNSEEN);
@@ -147,7 +147,7 @@ class EntryLogTest {
     }
 
     @Test
-    void aDamagedHeaderCostsNoEntry() throws Exception {
+    void entriesCanBeSalvagedFromLogWithDamagedHeader() throws Exception {
         write();
         for (String name : List.of(FormatFile.FILE, FileNames.segment(1))) {
             byte[] content = disk.content(name);
@@ -193,7 +193,7 @@ class EntryLogTest {
 
     /** It is the node that goes on, when somebody has made room and started it again. */
     @Test
-    void aFullDiskEndsTheLogAndLosesNothing() throws Exception {
+    void fullDiskStopsLogAndLosesNothing() throws Exception {
         try (EntryLog log = open()) {
             disk.usable(0);
             assertThatThrownBy(() -> {
@@ -216,7 +216,7 @@ class EntryLogTest {
 
     /** As a leader reads that brings several nodes up to date. */
     @Test
-    void readersAtSeveralPlacesDontReadFilesForEachEntry() throws Exception {
+    void interleavedReadersDoNotOpenFileForEachEntry() throws Exception {
         write();
         try (EntryLog log = open()) {
             int before = disk.opened();
@@ -253,7 +253,7 @@ class EntryLogTest {
 
     /** One in some 250 entries is kept. */
     @Test
-    void theIndexIsSmall() {
+    void indexOfMillionEntriesStaysSmall() {
         EntryIndex index = new EntryIndex();
         int recordBytes = 250;
         int inASegment = (4 << 20) / recordBytes;

@@ -31,7 +31,7 @@ class FolderIT {
     }
 
     @Test
-    void aSecondLogOfThisProcessIsRefusedAndTheFirstGoesOn() throws Exception {
+    void secondOpenInSameProcessIsRefusedAndFirstLogKeepsWorking() throws Exception {
         try (OpenedLog opened = open()) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(LogException.class)
@@ -42,7 +42,7 @@ class FolderIT {
     }
 
     @Test
-    void anotherProcessIsRefusedEvenAfterASecondTryOfThisOne() throws Exception {
+    void failedSecondOpenInSameProcessKeepsFolderLockedForOtherProcesses() throws Exception {
         try (OpenedLog opened = open()) {
             assertThatThrownBy(this::open).isInstanceOf(LogException.class);
             try (ChildProcess other = AppendingProcess.start(folder, output)) {
@@ -55,7 +55,7 @@ class FolderIT {
     }
 
     @Test
-    void thisProcessIsRefusedWhileAnotherHasTheFolder() throws Exception {
+    void openIsRefusedWhileAnotherProcessLocksFolder() throws Exception {
         try (ChildProcess other = AppendingProcess.start(folder, output)) {
             assertThat(other.awaitRestOfLine("")).isEqualTo("open");
             assertThatThrownBy(this::open)
@@ -67,7 +67,7 @@ class FolderIT {
     }
 
     @Test
-    void anOpeningThatWasRefusedLetsGoOfTheFolder() throws Exception {
+    void failedOpenReleasesFolderLock() throws Exception {
         open().close();
         Path format = folder.resolve(FormatFile.FILE);
         byte[] good = Files.readAllBytes(format);
@@ -98,7 +98,7 @@ class FolderIT {
     }
 
     @Test
-    void aFileInTheFoldersPlaceIsRefusedWithAWayOut() throws Exception {
+    void regularFileAtFolderPathIsRefusedWithRemedy() throws Exception {
         Files.writeString(folder, "not a folder");
         assertThatThrownBy(this::open)
                 .isInstanceOf(LogException.class)
@@ -108,7 +108,7 @@ class FolderIT {
     }
 
     @Test
-    void whatACrashLeftHalfMadeIsRemovedAndOtherFilesAreKept() throws Exception {
+    void temporaryFilesLeftByCrashAreRemovedAndOtherFilesAreKept() throws Exception {
         try (OpenedLog opened = open()) {
             opened.commit("a");
         }
@@ -124,7 +124,7 @@ class FolderIT {
     }
 
     @Test
-    void theFilesOfALogAreFew() throws Exception {
+    void newLogConsistsOfFormatFileLockFileAndOnePreallocatedSegment() throws Exception {
         try (OpenedLog opened = open()) {
             opened.commit("a");
         }

@@ -21,7 +21,7 @@ class KilledProcessIT {
     Path parent;
 
     @Test
-    void whatAProcessAcknowledgedBeforeItWasKilledIsThereAtItsIndex() throws Exception {
+    void acknowledgedEntriesSurviveProcessKillAtTheirIndex() throws Exception {
         Path folder = parent.resolve("log");
         Map<Integer, String> acknowledged = new HashMap<>();
         for (int incarnation = 1; incarnation <= 3; incarnation++) {

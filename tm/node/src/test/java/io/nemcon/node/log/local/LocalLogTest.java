@@ -51,7 +51,7 @@ class LocalLogTest {
     }
 
     @Test
-    void leadsAtOnceInATermThatIsOneHigherAtEachOpening() throws Exception {
+    void logLeadsImmediatelyAndIncrementsTermOnEachOpen() throws Exception {
         for (long term = 1; term <= 3; term++) {
             OpenedLog opened = OpenedLog.on(config());
             assertThat(opened.log.state()).isEqualTo(new LogState(Role.LEADER, term, ""));
@@ -73,7 +73,7 @@ class LocalLogTest {
     }
 
     @Test
-    void aLogThatIsNotOpenTakesNothing() throws Exception {
+    void logRejectsProposalsAndTasksBeforeStartAndAfterClose() throws Exception {
         LocalLog log = new LocalLog(config());
         Answer early = new Answer();
         log.propose(ListOfEntries.entry("x"), 0, early);
@@ -93,7 +93,7 @@ class LocalLogTest {
     }
 
     @Test
-    void anEntryBeyondTheLimitIsRefusedByName() throws Exception {
+    void oversizedEntryIsRefusedWithNameOfLimit() throws Exception {
         try (OpenedLog opened = OpenedLog.on(config())) {
             opened.commit("x".repeat(4 << 10));
             assertThatThrownBy(() -> opened.propose("x".repeat((4 << 10) + 1)))
@@ -103,7 +103,7 @@ class LocalLogTest {
     }
 
     @Test
-    void beyondItsLimitTheQueueRefusesByName() throws Exception {
+    void fullQueueRefusesProposalsWithNameOfLimit() throws Exception {
         LocalLogConfig config = new LocalLogConfig(parent.resolve("log"), 64 << 10, 100, 3, 1 << 20);
         try (OpenedLog opened = OpenedLog.on(config)) {
             CountDownLatch release = new CountDownLatch(1);
@@ -128,7 +128,7 @@ class LocalLogTest {
     }
 
     @Test
-    void moreThanFitsIntoOneRecordGoesIntoTheNext() throws Exception {
+    void batchLargerThanOneRecordIsSplitAcrossRecords() throws Exception {
         List<String> texts =
                 IntStream.range(0, 200).mapToObj(i -> i + "x".repeat(1000)).toList();
         try (OpenedLog opened = OpenedLog.on(config())) {
@@ -204,7 +204,7 @@ class LocalLogTest {
     }
 
     @Test
-    void aCallbackThatThrowsHurtsNobodyElse() throws Exception {
+    void callbackThatThrowsDoesNotStopLog() throws Exception {
         try (OpenedLog opened = OpenedLog.on(config())) {
             opened.log.execute(() -> {
                 throw new IllegalStateException("a fault of the caller");
@@ -214,7 +214,7 @@ class LocalLogTest {
     }
 
     @Test
-    void aListenerThatThrowsEndsTheLogAndTheProposerIsNotToldYes() throws Exception {
+    void listenerThatThrowsStopsLogAndProposalOutcomeIsUnknown() throws Exception {
         ListOfEntries broken = new ListOfEntries() {
             @Override
             public List<Result> onCommitted(long index, long term, byte[] entry) {
@@ -235,7 +235,7 @@ class LocalLogTest {
     }
 
     @Test
-    void closingFailsWhatWaitsAsUnknownAndRunsWhatItAccepted() throws Exception {
+    void closeFailsPendingProposalsAsUnknownAndRunsAcceptedTasks() throws Exception {
         OpenedLog opened = OpenedLog.on(config());
         AtomicBoolean ran = new AtomicBoolean();
         List<Answer> answers = new ArrayList<>();
@@ -276,7 +276,7 @@ class LocalLogTest {
 
     @Test
     @Timeout(60)
-    void aThreadThatWaitsForItsEntryAppendsItItselfWhileTheLogsThreadRests() throws Exception {
+    void proposerAppendsOnItsOwnThreadWhileLogThreadIsIdle() throws Exception {
         try (OpenedLog opened = OpenedLog.on(config())) {
             assertThat(opened.commitOnThisThread("mine")).isPositive();
         }
@@ -285,7 +285,7 @@ class LocalLogTest {
     /** The disk may hang by now, and a thread can't leave a write when its time is over. */
     @Test
     @Timeout(60)
-    void aDiskThatHasRestedIsLeftToTheLogsThread() throws Exception {
+    void firstAppendAfterIdlePeriodRunsOnLogThread() throws Exception {
         try (OpenedLog opened = OpenedLog.on(config())) {
             opened.commitOnThisThread("mine");
             long sinceNanos = System.nanoTime();
@@ -299,7 +299,7 @@ class LocalLogTest {
 
     /** Others need its carrier while the disk works, and all the more while that hangs. */
     @Test
-    void aVirtualThreadLeavesItsEntryToTheLogsThread() throws Exception {
+    void virtualThreadDelegatesAppendToLogThread() throws Exception {
         Assumptions.assumeTrue(Runtime.version().feature() >= 21, "no virtual threads: see -Dtest.jdk");
         ExecutorService threads = (ExecutorService)
                 Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
@@ -344,7 +344,7 @@ class LocalLogTest {
     }
 
     @Test
-    void wrongLimitsAreReportedTogether() {
+    void invalidLimitsAreReportedTogether() {
         assertThatThrownBy(() -> new LocalLogConfig(parent, 10, 0, 0, 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("segmentBytesMax", "recordBytesMax", "queueMax", "snapshotAfterBytes");

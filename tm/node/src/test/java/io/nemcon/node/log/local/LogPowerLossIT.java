@@ -15,7 +15,7 @@ class LogPowerLossIT {
     private static final int SEEDS = 400;
 
     @Test
-    void aPowerCutAtEveryStepOfALifeLosesNothingAcknowledged() {
+    void powerLossAtAnyDiskOperationLosesNoAcknowledgedEntry() {
         int steps = stepsOfTwoLives();
         for (int step = 1; step <= steps; step++) {
             for (int seed = 0; seed < 4; seed++) {
@@ -31,7 +31,7 @@ class LogPowerLossIT {
     }
 
     @Test
-    void aPowerCutAtEveryStepOfTheFirstOpeningLeavesAFolderThatOpens() {
+    void logOpensAfterPowerLossAtAnyStepOfItsCreation() {
         for (int step = 1; step <= 30; step++) {
             RestartedLog lives = new RestartedLog(new Random(step));
             lives.liveUntilStep(step, 1);
@@ -43,7 +43,7 @@ class LogPowerLossIT {
     }
 
     @Test
-    void overManyLivesWithManyFaultsNothingAcknowledgedIsLost() {
+    void noAcknowledgedEntryIsLostOverManyRestartsWithRandomFaults() {
         for (int seed = 0; seed < SEEDS; seed++) {
             runSeed(seed, lives -> {});
         }
@@ -51,7 +51,7 @@ class LogPowerLossIT {
 
     /** The bug is planted in the disk, which is the same for whoever is above it. */
     @Test
-    void aLogThatAcknowledgesBeforeTheForceIsCaught() {
+    void crashTestDetectsLogThatAcknowledgesBeforeFsync() {
         for (int seed = 0; seed < SEEDS; seed++) {
             int now = seed;
             AssertionError caught = catchThrowableOfType(

@@ -57,7 +57,7 @@ class SnapshotIT {
     }
 
     @Test
-    void askingAgainWithNothingNewWritesNothing() throws Exception {
+    void snapshotRequestWithoutNewEntriesWritesNothing() throws Exception {
         try (OpenedLog opened = open()) {
             opened.snapshot();
             fill(opened, 1);
@@ -139,7 +139,7 @@ class SnapshotIT {
     }
 
     @Test
-    void anOlderSnapshotStandsInForADamagedOneWhileTheLogReachesBack() throws Exception {
+    void olderSnapshotIsUsedIfNewestIsDamagedAndLogCoversTheGap() throws Exception {
         OpenedLog opened = open();
         fill(opened, 3);
         opened.snapshot();
@@ -168,7 +168,7 @@ class SnapshotIT {
     }
 
     @Test
-    void aDamagedSnapshotWithNothingInItsPlaceIsRefused() throws Exception {
+    void damagedSnapshotWithoutFallbackIsRefused() throws Exception {
         OpenedLog opened = open();
         fill(opened, 30);
         opened.snapshot();

@@ -26,7 +26,7 @@ class WindowsTest {
      * A log never replaces or deletes a file that it has open itself, through all it does with segments and snapshots.
      */
     @Test
-    void noOpenFileIsInALogsWay() throws LogException {
+    void logNeverReplacesOrDeletesOpenFile() throws LogException {
         FilesInTheWay files = new FilesInTheWay();
         List<String> written = new ArrayList<>();
         for (int opening = 0; opening < 5; opening++) {
@@ -45,7 +45,7 @@ class WindowsTest {
     }
 
     @Test
-    void aLogIsReadBackWhereFoldersCannotBeForced(@TempDir Path parent) throws LogException {
+    void logSurvivesReopeningWithoutDirectoryFsync(@TempDir Path parent) throws LogException {
         Path folder = parent.resolve("log");
         for (int opening = 0; opening < 3; opening++) {
             try (OpenedLog opened = OpenedLog.on(SMALL, new FolderFiles(folder, Platform.WINDOWS))) {
@@ -59,7 +59,7 @@ class WindowsTest {
     }
 
     @Test
-    void aFileThatAnotherProgramHoldsForAMomentIsWaitedFor() throws IOException {
+    void fileOperationIsRetriedWhileAccessIsBrieflyDenied() throws IOException {
         int[] tries = new int[1];
 
         Platform.WINDOWS.change(() -> {
@@ -72,7 +72,7 @@ class WindowsTest {
     }
 
     @Test
-    void aFileThatIsMissingIsNotWaitedFor() {
+    void fileOperationIsNotRetriedIfFileIsMissing() {
         int[] tries = new int[1];
 
         assertThatThrownBy(() -> Platform.WINDOWS.change(() -> {
