@@ -17,7 +17,7 @@ class LeaseRulesTest {
             new SessionId(1), new Command.OpenSession(1, 1, SessionKind.CLIENT, "app1", 4_000), 0);
 
     @Test
-    void aRepeatedOpeningRenewsTheLease() {
+    void repeatedOpenSessionRenewsLease() {
         rules.opened("tm1", "connection", 2 * SECOND, session, 3 * SECOND);
 
         assertThat(rules.wrongExpiry(session, 1, 4 * SECOND)).isNotEmpty();
@@ -25,7 +25,7 @@ class LeaseRulesTest {
     }
 
     @Test
-    void aRepeatedOpeningThatIsAnsweredAfterTheLeaseRenewsNothing() {
+    void repeatedOpenSessionAnsweredAfterExpiryDoesNotRenewLease() {
         rules.opened("tm1", "connection", 2 * SECOND, session, 4 * SECOND);
 
         assertThat(rules.wrongExpiry(session, 1, 4 * SECOND)).isEmpty();

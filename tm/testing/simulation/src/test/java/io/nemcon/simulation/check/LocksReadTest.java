@@ -27,13 +27,13 @@ class LocksReadTest {
     }
 
     @Test
-    void passingOnTheLockOfAnUnfinishedTransactionIsAViolation() {
+    void grantingLockOfUnfinishedTransactionToAnotherIsViolation() {
         assertThat(grant(FIRST, 10)).isEmpty();
         assertThat(grant(SECOND, 11)).contains("not finished everywhere yet");
     }
 
     @Test
-    void aLockMayPassOnIfTheTransactionHadWithdrawnItsRequest() {
+    void lockMayBeGrantedToAnotherIfTransactionHadWithdrawnItsClaim() {
         locks.releaseSent(FIRST, new LockCommand.Release(List.of(CLAIM)));
         assertThat(grant(FIRST, 10)).isEmpty();
         assertThat(grant(SECOND, 11)).isEmpty();

@@ -123,7 +123,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void whatIsPreparedAfterTheLastScansListIsBehindTheHorizonOnceItsSessionIsForgotten() {
+    void purgeWatermarkCoversBranchPreparedAfterLastScanOnceSessionIsForgotten() {
         isAgentOf(ORDERS);
         ends();
         scans(ORDERS);
@@ -141,7 +141,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void aLaterScanMovesTheHorizonOn() {
+    void laterScanAdvancesPurgeWatermark() {
         isAgentOf(ORDERS);
         ends();
         scans(ORDERS);
@@ -155,7 +155,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void nothingIsForgottenBeforeItsTimeNorBeforeEveryResourceWasScannedSince() {
+    void sessionIsForgottenOnlyAfterRetentionTimeAndScanOfEveryResource() {
         isAgentOf(ORDERS);
         isAgentOf(STOCK);
         scans(STOCK);
@@ -176,7 +176,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void nothingIsForgottenWhileABranchOfItIsNotReported() {
+    void sessionIsNotForgottenWhileItHasUnfinishedBranch() {
         isAgentOf(ORDERS);
         DecidedBranch branch = new DecidedBranch(ORDERS, 1, Witness.NONE);
         says(owner, new SessionCommand.Decide(transaction(), Decision.COMMIT, Reason.NONE, List.of(branch)));
@@ -192,7 +192,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void theNewestWordOnBeingAnAgentCountsWhicheverCameLast() {
+    void agentRegistrationWithHighestNumberWinsRegardlessOfArrivalOrder() {
         SessionCommand first = new SessionCommand.RegisterAgent(ORDERS, 1);
         SessionCommand second = new SessionCommand.UnregisterAgent(ORDERS, 2);
         says(agent, second);
@@ -208,7 +208,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void theEndOfASessionTakesItOffItsResources() {
+    void endOfSessionUnregistersItsAgents() {
         isAgentOf(ORDERS);
         next(new Command.EndSession(agent, EndReason.CLOSED, 0));
 
@@ -232,7 +232,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void aCommitCountsOnlyIfItNamesEverybodyWhoHasJoined() {
+    void commitCountsOnlyIfItListsAllJoinedSessionsInOrder() {
         SessionId third = opened(++index);
         joins(agent);
         joins(third);
@@ -266,7 +266,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void anOperatorsWordAbortsWhatIsUndecidedAndChangesNoDecision() {
+    void operatorCanAbortButNotCommitPendingTransactionAndAbortIsFinal() {
         resolves(Decision.COMMIT);
         assertThat(outcome()).as("only the owner commits").isEqualTo(Outcome.PENDING);
 
@@ -277,7 +277,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void whatAnOperatorDecidesAfterItWasForgottenIsAGuessIfItIsACommit() {
+    void operatorsCommitOfForgottenTransactionCountsAsGuess() {
         isAgentOf(ORDERS);
         ends();
         scans(ORDERS);
@@ -292,7 +292,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void aClosedIncidentsBranchKeepsNothingFromBeingForgotten() {
+    void lostBranchStopsBlockingSessionPurgeOnceItsIncidentIsClosed() {
         isAgentOf(ORDERS);
         DecidedBranch branch = new DecidedBranch(ORDERS, 1, Witness.NONE);
         says(owner, new SessionCommand.Decide(transaction(), Decision.COMMIT, Reason.NONE, List.of(branch)));
@@ -311,7 +311,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void whatADatabaseHasCommittedIsNoAbortThoughItsSessionEnded() {
+    void lastResourceCommitOverridesPresumedAbortOfEndedSession() {
         isAgentOf(ORDERS);
         says(owner, new DeciderCommand.DecidesIn(List.of(STOCK)));
         ends();
@@ -378,7 +378,7 @@ class LoggedDecisionsTest {
     }
 
     @Test
-    void aSessionIsKeptWhileADatabaseOwesItsWord() {
+    void sessionIsNotForgottenWhileQueryToLastResourceIsPending() {
         isAgentOf(ORDERS);
         says(owner, new DeciderCommand.DecidesIn(List.of(STOCK)));
         ends();

@@ -24,7 +24,7 @@ class SimulateCommandIT {
     }
 
     @Test
-    void theLastLineIsForPrograms() {
+    void jsonOptionPrintsSummaryAsLastLine() {
         assertThat(run("--seeds", "3", "--first-seed", "7", "--json")).isZero();
 
         String[] lines = out.toString().strip().split("\\R");
@@ -35,7 +35,7 @@ class SimulateCommandIT {
     }
 
     @Test
-    void aSeedIsShownEventByEvent() {
+    void traceOptionPrintsEveryEventOfSeed() {
         assertThat(run("--seed", "7", "--trace")).isZero();
 
         List<String> events = SeedRun.of(7, null, new Crew(), true).trace();
@@ -44,7 +44,7 @@ class SimulateCommandIT {
     }
 
     @Test
-    void aBugThatRandomWorldsRarelyShowIsFoundWithTheDefaultSeeds() {
+    void rarelyTriggeredPlantedBugIsFoundWithDefaultSeeds() {
         assertThat(run("--planted", "--only", "LOCK_RELEASED_WHILE_BRANCH_IS_PREPARED", "--json"))
                 .isZero();
 
@@ -55,7 +55,7 @@ class SimulateCommandIT {
     }
 
     @Test
-    void aSmallScopeIsGoneThroughToItsEnd() {
+    void exhaustiveSearchOfSmallScopeCompletesWithoutViolations() {
         assertThat(run("--exhaustive", "--scope", "one transaction", "--json")).isZero();
 
         assertThat(out.toString())

@@ -52,7 +52,7 @@ class CanonicalTextTest {
             "BranchAges.firstSeenCommittedMs");
 
     @Test
-    void onlyTheseFieldsAreLeftOut() {
+    void onlyListedFieldsAreExcludedFromCanonicalText() {
         assertThat(Ledgers.LEFT_OUT).isEqualTo(OF_THE_LEDGER);
         assertThat(Agents.LEFT_OUT_AT_BEGIN).isEqualTo(OF_AGENTS);
         assertThat(Agents.LEFT_OUT_UNCOUNTED)
@@ -65,7 +65,7 @@ class CanonicalTextTest {
     }
 
     @Test
-    void whatIsLeftOutIsThere() throws ClassNotFoundException {
+    void everyExcludedFieldExists() throws ClassNotFoundException {
         Class<?> transaction = Class.forName("io.nemcon.core.ledger.Transactions$Transaction");
         Class<?> locks = Class.forName("io.nemcon.core.ledger.LockTable");
         Class<?> claim = Class.forName("io.nemcon.core.ledger.LedgerClaim");
@@ -88,7 +88,7 @@ class CanonicalTextTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Ledger.class, CommitProtocol.class, RecoveryProtocol.class})
-    void everyOtherFieldIsInTheWords(Class<?> machine) {
+    void everyOtherFieldIsIncludedInCanonicalText(Class<?> machine) {
         CanonicalText text = new CanonicalText(OF_THE_LEDGER);
 
         List<String> counted =
@@ -105,7 +105,7 @@ class CanonicalTextTest {
     }
 
     @Test
-    void theWordsOfALedgerNameWhatItHolds() {
+    void canonicalTextOfLedgerContainsStateButNotIndexOrTime() {
         Ledgers ledgers = new Ledgers(Scope.AGENTS);
 
         String message = ledgers.message(ledgers.make());
@@ -115,7 +115,7 @@ class CanonicalTextTest {
     }
 
     @Test
-    void orderCountsWhereItIsPartOfTheValue() {
+    void elementOrderMattersOnlyForOrderedCollections() {
         CanonicalText text = new CanonicalText(Set.of());
         Map<String, Integer> hashed = new HashMap<>(Map.of("b", 1, "a", 2));
 
@@ -126,7 +126,7 @@ class CanonicalTextTest {
     }
 
     @Test
-    void whatItDoesNotKnowIsAnErrorAndNotEqual() {
+    void unsupportedTypeIsRejected() {
         CanonicalText text = new CanonicalText(Set.of());
 
         assertThatThrownBy(() -> text.of(new Object()))

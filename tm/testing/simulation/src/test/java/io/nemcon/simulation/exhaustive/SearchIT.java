@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SearchIT {
 
     @Test
-    void everyStateOfOneTransactionIsSeenAndNothingIsViolated() {
+    void exhaustiveSearchOfOneTransactionFindsNoViolation() {
         EnumSet<Cover> ofOtherScopes = EnumSet.of(
                 Cover.AGENT_CRASHED_AMID,
                 Cover.AGENT_FINISHES_FOR_THE_DEAD,
@@ -25,13 +25,13 @@ class SearchIT {
     }
 
     @Test
-    void everyStateOfUndoModeUnderALockIsSeenAndNothingIsViolated() {
+    void exhaustiveSearchOfUndoModeWithLockFindsNoViolation() {
         assertThat(search(Scope.UNDO)).contains(Cover.VOTE_AFTER_UNDO, Cover.LOCK_PASSES_AFTER_UNDO);
     }
 
     @Test
     @Tag("release")
-    void everyStateIsSeenAndNothingIsViolated() {
+    void exhaustiveSearchOfShortScopesCoversAllCasesAndFindsNoViolation() {
         Set<Cover> covered = EnumSet.noneOf(Cover.class);
         Scope.SHORT.forEach(scope -> covered.addAll(search(scope)));
 

@@ -11,7 +11,7 @@ class StateTest {
     private static final int STATES = 200;
 
     @Test
-    void everyFieldIsPacked() {
+    void everyFieldSurvivesPackingAndCopying() {
         Random random = new Random(4711);
         StateTable table = new StateTable();
         for (int i = 0; i < STATES; i++) {

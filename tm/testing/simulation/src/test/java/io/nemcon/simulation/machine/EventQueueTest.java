@@ -23,7 +23,7 @@ class EventQueueTest {
     }
 
     @Test
-    void ofOneTimeTheEventThatWasMadeFirstComesFirst() {
+    void eventsAreOrderedByTimeAndThenByCreation() {
         Event second = event(7);
         Event third = event(7);
         Event first = event(3);
@@ -35,7 +35,7 @@ class EventQueueTest {
     }
 
     @Test
-    void whatIsCancelledTwiceOrAfterItHappenedIsNothing() {
+    void cancellingTwiceOrAfterRemovalHasNoEffect() {
         Event happened = event(1);
         Event cancelled = event(2);
         Event stays = event(3);
@@ -49,7 +49,7 @@ class EventQueueTest {
 
     /** Against a sorted set, with many events of the same time, and more than it has room for at first. */
     @Test
-    void isInOrderWhateverIsAddedAndCancelled() {
+    void queueStaysOrderedUnderRandomAddsAndCancellations() {
         SplittableRandom random = new SplittableRandom(4711);
         TreeSet<Event> expected = new TreeSet<>(
                 Comparator.<Event>comparingLong(event -> event.atNs).thenComparingLong(event -> event.order));

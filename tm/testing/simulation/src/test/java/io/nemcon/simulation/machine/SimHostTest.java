@@ -51,7 +51,7 @@ class SimHostTest {
     }
 
     @Test
-    void aFutureIsWaitedForUpToItsTime() {
+    void awaitReturnsResultOrTimesOutInVirtualTime() {
         CompletableFuture<String> soon = new CompletableFuture<>();
         CompletableFuture<String> never = new CompletableFuture<>();
         host.timer("timer").schedule(() -> soon.complete("done"), 5 * MILLI);
@@ -78,7 +78,7 @@ class SimHostTest {
     }
 
     @Test
-    void nothingOfAPausedProcessHappensBeforeItGoesOn() {
+    void pausedProcessRunsNothingUntilItResumes() {
         host.start("sleeper", () -> {
             sleep(10);
             happens("awake");
@@ -110,7 +110,7 @@ class SimHostTest {
     }
 
     @Test
-    void aProcessDiesAtTheStepThatItIsToDieAt() {
+    void processDiesAfterConfiguredNumberOfSteps() {
         machine.dieAfter(2);
         host.start("worker", () -> {
             for (int i = 1; i <= 5; i++) {
@@ -125,7 +125,7 @@ class SimHostTest {
     }
 
     @Test
-    void aWorkforceTakesNoMoreThanItMay() {
+    void poolRejectsTasksBeyondQueueLimit() {
         Host.Workforce one = host.workforce("one", 1, 1);
         List<Boolean> taken = new ArrayList<>();
         scheduler.after(0, () -> {
@@ -144,7 +144,7 @@ class SimHostTest {
     }
 
     @Test
-    void whatAThreadThrowsIsWhatTheRunFound() {
+    void uncaughtExceptionInThreadFailsRun() {
         host.start("broken", () -> {
             throw new IllegalArgumentException("broken");
         });

@@ -32,7 +32,7 @@ class SimulationIT {
     }
 
     @Test
-    void whereNothingGoesWrongEveryWorldIsQuietAtOnce() {
+    void runsWithoutFaultsCommitAndViolateNoRule() {
         for (long seed = 1; seed <= 5; seed++) {
             SeedRun run = SeedRun.of(seed, FaultSchedule.none(), crew, false);
 
@@ -69,7 +69,7 @@ class SimulationIT {
     }
 
     @Test
-    void lookingOnChangesNothing() {
+    void tracingDoesNotChangeRun() {
         SeedRun seen = SeedRun.of(8, null, crew, true);
         SeedRun unseen = SeedRun.of(8, null, crew, false);
 
