@@ -17,13 +17,13 @@ class CoverageTest {
     private final FaultPlan plan = new Round(1, SECONDS, Setup.RESTORE, true).plan("bank-a");
 
     @Test
-    void aRoundNeedsOneCommitForEachSecond() {
+    void roundWithLessThanOneCommitPerSecondHasCoverageGap() {
         assertThat(Coverage.gaps(plan, Set.of(BACKUP_RESTORED), SECONDS, 60)).isEmpty();
         assertThat(Coverage.gaps(plan, Set.of(BACKUP_RESTORED), SECONDS, 59)).hasSize(1);
     }
 
     @Test
-    void aRoundNeedsTheFaultOfItsSetup() {
+    void roundWithoutFaultOfItsSetupHasCoverageGap() {
         assertThat(Coverage.gaps(plan, Set.of(NODE_KILL), SECONDS, 1_000))
                 .singleElement()
                 .asString()

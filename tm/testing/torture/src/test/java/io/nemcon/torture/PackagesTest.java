@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PackagesTest {
 
     @Test
-    void packagesAreNullMarkedAndImportEachOtherInNoCircle() {
+    void packagesAreNullMarkedAndFreeOfImportCycles() {
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages("io.nemcon.torture");

@@ -13,7 +13,7 @@ class RecoveryTest {
     private final Recovery recovery = new Recovery("app1.2", 10_000, 8_000);
 
     @Test
-    void itCountsFromTheEndOfTheLastFaultThatMayHaveHinderedIt() {
+    void recoveryTimeIsMeasuredFromEndOfLastInterferingFault() {
         assertThat(recovery.unhinderedMs(List.of(
                         new Strike(PlannedFaultKind.GROUP_KILL, "tm1+tm2+tm3", 1_000, 7_000),
                         new Strike(PlannedFaultKind.DATABASE_PAUSE, "orders", 5_000, 8_500))))
@@ -21,7 +21,7 @@ class RecoveryTest {
     }
 
     @Test
-    void itsOwnKillAndFaultsThatDidNotHinderItDoNotShortenIt() {
+    void recoveryTimeIsNotShortenedByTriggeringKillOrUnrelatedFaults() {
         assertThat(recovery.unhinderedMs(List.of(
                         new Strike(PlannedFaultKind.APPS_KILL, "app1.2+app2.1", 2_000, 9_000),
                         new Strike(PlannedFaultKind.CLOCK_AHEAD, "tm1", 3_000, 9_000),

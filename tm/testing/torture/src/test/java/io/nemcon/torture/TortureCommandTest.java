@@ -14,7 +14,7 @@ class TortureCommandTest {
     private final CommandRun torture = new CommandRun(() -> new CommandLine(new TortureCommand()));
 
     @Test
-    void aSetupThatTheDatabasesCannotHaveIsRefusedOrLeftOut() {
+    void setupUnsupportedByDatabaseIsRefusedIfRequestedAndOtherwiseSkipped() {
         assertThat(torture.run("--plan", "--db", "mariadb", "--setup", "sync-standby"))
                 .isEqualTo(2);
         assertThat(torture.run("--plan", "--db", "mariadb")).isZero();
@@ -22,7 +22,7 @@ class TortureCommandTest {
     }
 
     @Test
-    void severalSetupsTakeTurns() {
+    void planIncludesFaultsOfEveryRequestedSetup() {
         String plan = torture.expect(
                 0, "--plan", "--db", "mysql", "--setup", "switchover,async-standby,restore", "--seconds", "360");
 
@@ -31,7 +31,7 @@ class TortureCommandTest {
     }
 
     @Test
-    void onePlanIsPrintedForOneSeed() {
+    void sameSeedPrintsSamePlan() {
         assertThat(torture.run("--plan", "--seed", "5")).isZero();
         String first = torture.out();
         assertThat(torture.run("--plan", "--seed", "5")).isZero();
@@ -42,28 +42,28 @@ class TortureCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"4", "86401"})
-    void secondsThatItDoesNotTakeAreNamedAndExitWithTwo(String seconds) {
+    void secondsOutOfRangeAreUsageError(String seconds) {
         assertThat(torture.run("--seconds", seconds)).isEqualTo(2);
 
         assertThat(torture.err()).contains("--seconds takes 5 to 86400, not " + seconds);
     }
 
     @Test
-    void theHelpSaysWhatASeedPromisesAndTheExitCodes() {
+    void helpExplainsSeedAndExitCodes() {
         assertThat(torture.run("--help")).isZero();
 
         assertThat(torture.out()).contains("same plan of faults").contains("Exit codes:");
     }
 
     @Test
-    void theCellsBesideTheDatabasesAreListed() {
+    void listShowsMatrixCellsForExtraParticipant() {
         assertThat(torture.expect(0, "--matrix", "--beside", "messages", "--list")
                         .lines())
                 .contains("CLIENT_PREPARED/crash/broker/auto", "39 cells");
     }
 
     @Test
-    void whatIsNotThereIsNamedAndExitsWithTwo() {
+    void invalidExtraParticipantOptionsAreUsageErrors() {
         assertThat(torture.expect(2, "--matrix", "--beside", "xa", "--cells", "NOWHERE"))
                 .contains("no cell name matches NOWHERE");
         assertThat(torture.expect(2, "--matrix", "--beside", "pigeons")).contains("'pigeons'");
@@ -73,7 +73,7 @@ class TortureCommandTest {
     }
 
     @Test
-    void theCellsAreListedAndWhatIsNoneWithTheReason() {
+    void listShowsMatrixCellsAndReasonsForOmittedOnes() {
         assertThat(torture.run("--matrix", "--list")).isZero();
 
         assertThat(torture.out().lines())
@@ -82,7 +82,7 @@ class TortureCommandTest {
     }
 
     @Test
-    void cellsThatAreNotThereAreNamedAndExitWithTwo() {
+    void patternThatMatchesNoCellIsUsageError() {
         assertThat(torture.run("--matrix", "--cells", "NOWHERE")).isEqualTo(2);
 
         assertThat(torture.err()).contains("NOWHERE");

@@ -41,7 +41,7 @@ class TortureIT {
     @ParameterizedTest
     @ValueSource(strings = {"async-standby", "restore"})
     @Tag("release")
-    void aLossOfCommitsIsReportedAndEverythingElseIsRight(String setup) {
+    void plannedLossOfCommitsIsReportedAndAllOtherChecksHold(String setup) {
         int exit = torture.run("--seconds", "8", "--seed", "17", "--setup", setup);
 
         assertThat(exit).as("exit code; it said: %s", torture.err()).isZero();

@@ -41,44 +41,44 @@ class TortureResultTest {
     }
 
     @Test
-    void aRunThatLeavesNothingIsFineAlsoIfADatabaseHadHiddenABranch() {
+    void runWithoutLeftoversPassesEvenIfDatabaseHadHiddenBranches() {
         assertThat(isOk(NOTHING)).isTrue();
         assertThat(isOk(new Aftermath(List.of(), NOTHING_PREPARED, 2, 0, 0, List.of())))
                 .isTrue();
     }
 
     @Test
-    void aBranchThatIsPreparedStillIsNot() {
+    void runFailsIfBranchIsStillPrepared() {
         assertThat(isOk(new Aftermath(List.of(), Map.of("bank-a", List.of("nemcon:1")), 0, 0, 0, List.of())))
                 .isFalse();
     }
 
     @Test
-    void aDecisionThatNobodyReportsAsCarriedOutIsNot() {
+    void runFailsIfDecidedTransactionIsUnfinished() {
         assertThat(isOk(new Aftermath(List.of(), NOTHING_PREPARED, 0, 1, 0, List.of())))
                 .isFalse();
     }
 
     @Test
-    void anIncidentIsNot() {
+    void runFailsIfIncidentIsOpen() {
         assertThat(isOk(new Aftermath(List.of(), NOTHING_PREPARED, 0, 0, 1, List.of())))
                 .isFalse();
     }
 
     @Test
-    void aLockThatIsHeldThoughNobodyWorksIsNot() {
+    void runFailsIfLockIsStillHeld() {
         assertThat(isOk(new Aftermath(List.of(), NOTHING_PREPARED, 0, 0, 0, List.of("list-1"))))
                 .isFalse();
     }
 
     @Test
-    void anAppThatCommitsNothingOnceAllIsHealedIsNot() {
+    void runFailsIfAppCommitsNothingAfterFaultsEnd() {
         assertThat(isOk(new Aftermath(List.of("app-1"), NOTHING_PREPARED, 0, 0, 0, List.of())))
                 .isFalse();
     }
 
     @Test
-    void anAnomalyAndAFaultThatCouldNotBeCarriedOutAndARunWithoutACommitAreNot() {
+    void runFailsOnAnomalyFailedFaultInjectionOrZeroCommits() {
         Anomaly torn = new Anomaly(Anomaly.Kind.TORN, "half of it");
 
         assertThat(result(1, List.of(torn), NOTHING, List.of()).ok()).isFalse();

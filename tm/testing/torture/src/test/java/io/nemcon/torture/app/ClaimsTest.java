@@ -28,7 +28,7 @@ class ClaimsTest {
     }
 
     @Test
-    void aClaimThatWaitedIsKnownFromItsFirstAnswerOn() {
+    void queuedClaimRecordsTimeOfItsFirstResponse() {
         long beforeNs = System.nanoTime();
         claims.sent(request(1, 0));
         claims.answered(request(1, 0), new Result.LockQueued());
@@ -39,7 +39,7 @@ class ClaimsTest {
     }
 
     @Test
-    void ofOneThatWasAnsweredOnlyByItsGrantNothingIsSaidOfTheQueue() {
+    void claimGrantedWithoutQueuedResponseHasNoQueueTime() {
         claims.sent(request(1, 0));
         claims.granted(SESSION, 1, 40);
 
@@ -47,7 +47,7 @@ class ClaimsTest {
     }
 
     @Test
-    void aTransactionFindsItsOwnGrantOnceItIsOne() {
+    void grantIsFoundByTransactionOnlyAfterClaimIsGranted() {
         Gtrid gtrid = new Gtrid(new GroupId(1), 1, SESSION, 3);
         claims.sent(request(1, 2));
         claims.answered(request(1, 2), new Result.LockGranted(40));
@@ -61,7 +61,7 @@ class ClaimsTest {
     }
 
     @Test
-    void aTransactionFindsItsGrantAlsoIfATimeoutHasReleasedIt() {
+    void grantIsFoundByTransactionEvenAfterTimeoutReleasedIt() {
         claims.sent(request(1, 2));
         claims.answered(request(1, 2), new Result.LockGranted(40));
         claims.sent(new Command.FromSession(new RequestHeader(SESSION, 0, 1, 1), new LockCommand.Release(List.of(1L))));
@@ -70,7 +70,7 @@ class ClaimsTest {
     }
 
     @Test
-    void whatWasGivenUpIsForgotten() {
+    void releasedClaimIsForgotten() {
         claims.sent(request(1, 0));
         claims.sent(new Command.FromSession(new RequestHeader(SESSION, 0, 1, 1), new LockCommand.Release(List.of(1L))));
         claims.granted(SESSION, 1, 40);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TimedOutLockTest {
 
     @Test
-    void aTransactionThatHasTimedOutGoesWithoutItsLock(@TempDir Path folder) throws Exception {
+    void tryLockReturnsFalseInTimedOutTransaction(@TempDir Path folder) throws Exception {
         try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder))) {
             LockingTransaction transaction = nemcon.userTransaction();
             assertThatThrownBy(() -> Guard.tryLock(transaction, Duration.ZERO, "list"))

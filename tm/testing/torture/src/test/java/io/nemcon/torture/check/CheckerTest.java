@@ -18,7 +18,7 @@ class CheckerTest {
     private final HistoryFixture history = new HistoryFixture();
 
     @Test
-    void aHistoryInWhichAllIsAsItWasToldHasNoAnomaly() {
+    void historyConsistentWithReportedOutcomesHasNoAnomaly() {
         history.transfer(1, COMMITTED, 0, 1)
                 .transfer(2, ROLLED_BACK)
                 .transfer(3, UNKNOWN, 0, 1)
@@ -40,34 +40,34 @@ class CheckerTest {
     }
 
     @Test
-    void aTransferThatWasToldCommittedAndIsNotThereIsFound() {
+    void missingTransferReportedAsCommittedIsDetected() {
         assertThat(history.transfer(1, COMMITTED).kinds()).containsExactly(Kind.COMMITTED_MISSING);
     }
 
     @Test
-    void aTransferThatWasToldRolledBackAndIsThereIsFound() {
+    void storedTransferReportedAsRolledBackIsDetected() {
         assertThat(history.transfer(1, ROLLED_BACK, 0, 1).kinds()).containsExactly(Kind.ROLLED_BACK_PRESENT);
     }
 
     @Test
-    void aTransferInOneDatabaseOnlyIsTornWhateverWasTold() {
+    void transferInOnlyOneDatabaseIsTornRegardlessOfReportedOutcome() {
         assertThat(history.transfer(1, UNKNOWN, 1).kinds()).containsExactly(Kind.TORN);
         assertThat(new HistoryFixture().transfer(1, COMMITTED, 0).kinds())
                 .containsExactly(Kind.COMMITTED_MISSING, Kind.TORN);
     }
 
     @Test
-    void aRowThatNobodyAskedForIsFound() {
+    void rowWrittenByNoTransactionIsDetected() {
         assertThat(history.row(9, 0, 1).kinds()).contains(Kind.UNASKED);
     }
 
     @Test
-    void anElementThatNobodyAskedForIsFound() {
+    void listElementAppendedByNoTransactionIsDetected() {
         assertThat(history.became("a/1", 99L).kinds()).containsExactly(Kind.UNASKED);
     }
 
     @Test
-    void anAppendThatWasLostIsFoundThoughItsSiblingIsThere() {
+    void lostAppendIsDetectedIfOtherAppendOfTransactionIsStored() {
         history.lists(1, COMMITTED, append("a/1", 10L), append("b/1", 11L)).became("b/1", 11L);
 
         assertThat(history.kinds()).containsExactly(Kind.COMMITTED_MISSING, Kind.TORN);
@@ -81,14 +81,14 @@ class CheckerTest {
     }
 
     @Test
-    void anElementThatIsThereTwiceIsFound() {
+    void duplicateListElementIsDetected() {
         history.lists(1, COMMITTED, append("a/1", 10L)).became("a/1", 10L, 10L);
 
         assertThat(history.check()).containsExactly(new Anomaly(Kind.DUPLICATE, "10 in a/1", List.of(gtrid(1))));
     }
 
     @Test
-    void aReadOfWhatWasNeverCommittedIsFound() {
+    void readOfRolledBackAppendIsDetected() {
         history.lists(1, ROLLED_BACK, append("a/1", 10L))
                 .lists(2, COMMITTED, read("a/1", 10L))
                 .became("a/1");
@@ -97,7 +97,7 @@ class CheckerTest {
     }
 
     @Test
-    void anAppendThatIsNotWhereItsReadSaidIsFound() {
+    void appendAtPositionThatContradictsItsReadIsDetected() {
         history.lists(1, COMMITTED, append("a/1", 10L))
                 .lists(2, COMMITTED, append("a/1", 20L))
                 .became("a/1", 10L, 20L);
@@ -120,7 +120,7 @@ class CheckerTest {
     }
 
     @Test
-    void twoThatEachReadTheOthersWriteAreACycle() {
+    void transactionsThatReadEachOthersWritesFormCycle() {
         history.lists(1, COMMITTED, append("a/1", 10L), read("b/1", 20L))
                 .lists(2, COMMITTED, append("b/1", 20L), read("a/1", 10L))
                 .became("a/1", 10L)
@@ -140,7 +140,7 @@ class CheckerTest {
     }
 
     @Test
-    void twoThatEachMissTheOthersWriteAreACycle() {
+    void transactionsThatMissEachOthersWritesFormCycle() {
         history.lists(1, COMMITTED, append("a/1", 10L), read("b/1"))
                 .lists(2, COMMITTED, append("b/1", 20L), read("a/1"))
                 .became("a/1", 10L)
@@ -150,7 +150,7 @@ class CheckerTest {
     }
 
     @Test
-    void aCycleOfThreeIsFoundAmongManyThatAreOnNone() {
+    void cycleOfThreeIsDetectedAmongManyAcyclicTransactions() {
         for (int i = 10; i < 200; i++) {
             history.lists(i, COMMITTED, read("a/1", 10L, 20L), read("b/1", 21L, 30L));
         }
@@ -166,7 +166,7 @@ class CheckerTest {
     }
 
     @Test
-    void anUnknownTransactionCountsInCyclesOnceSomethingOfItIsThere() {
+    void transactionWithUnknownOutcomeCountsInCyclesIfItsWritesAreStored() {
         history.lists(1, UNKNOWN, append("a/1", 10L), append("b/1", 11L))
                 .lists(2, COMMITTED, read("a/1", 10L), read("b/1"))
                 .became("a/1", 10L)

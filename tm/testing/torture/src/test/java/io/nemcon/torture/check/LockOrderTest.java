@@ -34,7 +34,7 @@ class LockOrderTest {
     }
 
     @Test
-    void locksThatPassFromOneToTheNextAreFineInWhateverOrderTheyAreRead() {
+    void consecutiveHoldersAreNoViolationRegardlessOfInputOrder() {
         assertThat(kinds(
                         hold(9, 5, 41, 50).storing(2),
                         hold(4, 10, 20, 40).storing(1).reliedOn(30),
@@ -44,7 +44,7 @@ class LockOrderTest {
     }
 
     @Test
-    void aGrantIsFineThatWasOnItsWayWhileAnotherAsked() {
+    void grantInFlightWhileAnotherThreadRequestedLockIsNoViolation() {
         assertThat(kinds(hold(4, 10, 100, 0), hold(9, 20, 30, 40)))
                 .as("the first one died unheard")
                 .isEmpty();
@@ -61,19 +61,19 @@ class LockOrderTest {
     }
 
     @Test
-    void twoHoldersAtATimeAreFoundAlsoIfOneWasBetween() {
+    void overlappingHoldersAreDetectedEvenWithAnotherGrantInBetween() {
         assertThat(kinds(hold(4, 10, 20, 100), hold(5, 15, 101, 0))).isEmpty();
         assertThat(kinds(hold(9, 30, 90, 95))).containsExactly(Kind.TWO_HOLDERS);
     }
 
     @Test
-    void aHolderWhoseLockAnOperatorTookIsNoSecondOne() {
+    void overlapIsNoViolationIfOperatorReleasedFirstHoldersLock() {
         assertThat(kinds(Set.of(4L), hold(4, 10, 20, 100), hold(5, 15, 30, 40))).isEmpty();
         assertThat(kinds(Set.of(5L))).containsExactly(Kind.TWO_HOLDERS);
     }
 
     @Test
-    void whoeverGetsItBeforeOneThatWaitedAlreadyIsFound() {
+    void grantThatOvertakesEarlierWaiterIsDetected() {
         assertThat(kinds(
                         waiting("first", 4, 10, 0, 20),
                         waiting("second", 9, 12, 30, 60),
@@ -82,7 +82,7 @@ class LockOrderTest {
     }
 
     @Test
-    void whoeverAskedWhileAnotherOneWasNotKnownToWaitMayBeBeforeIt() {
+    void overtakingIsAllowedIfOtherWaiterWasNotYetKnownToBeQueued() {
         assertThat(kinds(
                         waiting("second", 9, 12, 30, 60),
                         waiting("third", 7, 29, 32, 50),
@@ -91,7 +91,7 @@ class LockOrderTest {
     }
 
     @Test
-    void aThreadThatAsksAgainMayBeBeforeOthersForItsReleaseMayBeLate() {
+    void previousHolderMayOvertakeWaitersBecauseItsReleaseMayBeDelayed() {
         assertThat(kinds(
                         waiting("first", 4, 10, 11, 20),
                         waiting("first", 7, 31, 32, 50),
@@ -106,7 +106,7 @@ class LockOrderTest {
     }
 
     @Test
-    void whatTheNextHolderOverwroteIsFound() {
+    void lostUpdateBetweenConsecutiveHoldersIsDetected() {
         assertThat(kinds(hold(4, 10, 20, 21).storing(7), hold(9, 30, 40, 45).storing(7)))
                 .containsExactly(Kind.FENCE);
     }

@@ -64,7 +64,7 @@ class LossTest {
     }
 
     @Test
-    void whatTheOldPrimaryCommittedHasToBeCommittedInTheOtherDatabase() {
+    void commitOnOldPrimaryMustAlsoBeCommittedInOtherDatabase() {
         Loss loss = lossOf(A_WITH, NONE, NONE);
 
         assertThat(kinds(loss, UNKNOWN, 1, A_WITHOUT, B_WITHOUT)).containsExactly(Kind.COMMITTED_MISSING);
@@ -92,7 +92,7 @@ class LossTest {
     }
 
     @Test
-    void aListGoesOnWithoutItsLostElements() {
+    void appendsAfterDataLossMayOmitLostListElements() {
         History history = new History(List.of(
                 recorded(Invocation.ofLists(gtrid(1), List.of(append("a/1", 1), append("b/1", 2))), COMMITTED, 1),
                 recorded(

@@ -33,7 +33,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatWasWrittenIsReadBack() throws IOException {
+    void historySurvivesWriteAndReadRoundTrip() throws IOException {
         Invocation lists = Invocation.ofLists(
                 SECOND,
                 List.of(
@@ -54,7 +54,7 @@ class HistoryTest {
     }
 
     @Test
-    void grantsAreReadBackAlsoThoseWhoseEndIsMissing() throws IOException {
+    void lockGrantsAreReadBackIncludingUnreleasedOnes() throws IOException {
         try (HistoryFile out = HistoryFile.create(file())) {
             out.granted("list-1", 7, 10, 15, 20);
             out.invoke(Invocation.ofTransfer(FIRST), 9);
@@ -75,7 +75,7 @@ class HistoryTest {
     }
 
     @Test
-    void aLineThatAKilledAppDidNotFinishCountsForNothing() throws IOException {
+    void incompleteLastLineOfKilledAppIsIgnored() throws IOException {
         try (HistoryFile out = HistoryFile.create(file())) {
             out.invoke(Invocation.ofTransfer(FIRST), 9);
         }
@@ -85,7 +85,7 @@ class HistoryTest {
     }
 
     @Test
-    void aLineThatIsNotOursMakesTheHistoryUnbelievable() throws IOException {
+    void outcomeWithoutInvocationMakesHistoryInvalid() throws IOException {
         Files.writeString(file(), "ok " + FIRST + " 11 \n");
 
         assertThatThrownBy(() -> History.read(List.of(file())))

@@ -19,7 +19,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void oneSeedGivesOnePlanAndAnotherGivesAnother() {
+    void sameSeedGivesSamePlanAndDifferentSeedGivesDifferentPlan() {
         assertThat(plan(1)).isEqualTo(plan(1)).isNotEqualTo(plan(2));
     }
 
@@ -35,7 +35,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void allKindsComeInTurnAndEndInTime() {
+    void planContainsEveryGeneralFaultKindAndAllFaultsEndInTime() {
         FaultPlan plan = plan(3);
 
         EnumSet<PlannedFaultKind> expected = EnumSet.range(PlannedFaultKind.NODE_KILL, PlannedFaultKind.LINK_CUT);
@@ -45,7 +45,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void strikesOfOneLaneNeverOverlapButThoseOfLinks() {
+    void faultsOfSameLaneNeverOverlapExceptLinkFaults() {
         Map<Lane, Long> freeFromMs = new EnumMap<>(Lane.class);
         for (PlannedFault fault : plan(4).faults()) {
             if (!fault.kind().onLink()) {
@@ -58,7 +58,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void aWideStrikeNamesAllItsVictimsAndIsRare() {
+    void multiProcessFaultsListAllVictimsAndAreRare() {
         ProcessNames cast = ProcessNames.usual();
         List<PlannedFault> wide =
                 plan(6).faults().stream().filter(fault -> fault.kind().wide()).toList();
@@ -83,7 +83,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void theTwoEndsOfALinkAreDifferentAndFramesAreLostOnlyWhereFramesAreKnown() {
+    void linkFaultsHaveDistinctEndsAndNeverDropOrDuplicateDatabaseTraffic() {
         Set<PlannedFault> links =
                 plan(5).faults().stream().filter(fault -> fault.kind().onLink()).collect(Collectors.toSet());
 

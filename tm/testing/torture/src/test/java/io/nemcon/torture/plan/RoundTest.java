@@ -12,7 +12,7 @@ class RoundTest {
     private static final List<Setup> ALL = List.of(Setup.values());
 
     @Test
-    void anHourHasEverySetupWithBothWaysOfDecidingAndEveryKindOfFault() {
+    void oneHourRunCoversEverySetupDecisionModeAndFaultKind() {
         List<Round> rounds = Round.draw(1, 3_600, Round.SECONDS_MAX, ALL);
         Set<PlannedFaultKind> kinds = EnumSet.noneOf(PlannedFaultKind.class);
         rounds.forEach(
@@ -27,14 +27,14 @@ class RoundTest {
     }
 
     @Test
-    void theRoundsAddUpToTheRun() {
+    void roundDurationsAddUpToRunDuration() {
         assertThat(Round.draw(1, 250, Round.SECONDS_MAX, ALL))
                 .extracting(Round::seconds)
                 .containsExactly(84, 83, 83);
     }
 
     @Test
-    void aRunWithTheSeedLengthAndSetupOfARoundHasItsFaults() {
+    void roundIsReproducibleFromItsSeedDurationAndSetup() {
         for (Round round : Round.draw(2, 1_000, Round.SECONDS_MAX, ALL)) {
             Round again = Round.draw(round.seed(), round.seconds(), Round.SECONDS_MAX, List.of(round.setup()))
                     .get(0);
@@ -50,7 +50,7 @@ class RoundTest {
     }
 
     @Test
-    void aRoundWithAnEmbeddedLedgerKillsItsAppAndStrikesNoNodeOrAgent() {
+    void embeddedLedgerRoundKillsAppAndTargetsNoNodeOrAgent() {
         assertThat(new Round(3, 5, Setup.EMBEDDED, true).plan("bank-a").counts())
                 .containsKey(PlannedFaultKind.APP_KILL);
         assertThat(new Round(3, 600, Setup.EMBEDDED, true).plan("bank-a").faults())

@@ -109,17 +109,17 @@ class ProxyTest {
     }
 
     @Test
-    void allFramesPassInTheirOrderWhenItIsClear() throws IOException {
+    void healthyLinkDeliversAllFramesInOrder() throws IOException {
         assertThat(arriving(LinkState.CLEAR)).hasSize(MANY - 1).isSorted();
     }
 
     @Test
-    void wholeFramesComeTwiceWhenTheyAreDoubled() throws IOException {
+    void duplicatingLinkRepeatsWholeFrames() throws IOException {
         assertThat(arriving(LinkState.DUPLICATE)).hasSizeGreaterThan(MANY).isSorted();
     }
 
     @Test
-    void someFramesVanishAndTheOthersStayWhole() throws IOException {
+    void droppingLinkLosesSomeFramesAndKeepsOthersIntact() throws IOException {
         proxy.link("tm-1").become(LinkState.DROP);
         for (int i = 1; i <= MANY; i++) {
             push(i);
@@ -138,7 +138,7 @@ class ProxyTest {
     }
 
     @Test
-    void aCutEndsTheConnectionAndRefusesOthers() throws IOException {
+    void cutLinkClosesConnection() throws IOException {
         proxy.link("tm-1").become(LinkState.CUT);
 
         assertThat(in.read()).isEqualTo(-1);
@@ -146,14 +146,14 @@ class ProxyTest {
     }
 
     @Test
-    void anotherCallersLinkIsNotTouched() throws IOException {
+    void faultOnOneLinkDoesNotAffectAnotherCaller() throws IOException {
         proxy.link("tm-2").become(LinkState.CUT);
 
         assertThat(arriving(LinkState.CLEAR)).hasSize(MANY - 1);
     }
 
     @Test
-    void aHalfOpenConnectionSwallowsAndIsResetWhenTheWeatherClears() throws IOException {
+    void halfOpenLinkDiscardsDataAndResetsConnectionWhenHealed() throws IOException {
         proxy.link("tm-1").become(LinkState.HALF_OPEN);
         push(1);
         accepted.close(); // the caller is not told
@@ -167,7 +167,7 @@ class ProxyTest {
     }
 
     @Test
-    void withoutAnswersRequestsStillArrive() throws IOException {
+    void linkThatDropsResponsesStillDeliversRequests() throws IOException {
         proxy.link("tm-1").become(LinkState.NO_ANSWER);
         push(7);
 
