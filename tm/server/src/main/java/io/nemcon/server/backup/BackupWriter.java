@@ -1,5 +1,6 @@
 package io.nemcon.server.backup;
 
+import io.nemcon.node.log.local.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -89,9 +90,7 @@ public final class BackupWriter implements AutoCloseable {
         T checked = check.of(BackupFile.read(unfinished));
         requireFree(target, replaces);
         Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel names = FileChannel.open(unfinished.resolveSibling("."), StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        Folders.force(unfinished.resolveSibling("."));
         return checked;
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.node.log.local.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,9 +26,7 @@ final class DurableFile {
         Path fresh = folder.resolve(unfinished(file.getFileName().toString()));
         write(fresh, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
-        }
+        Folders.force(folder);
     }
 
     /** Writes the parts one after another. The content is forced to disk on return, the name is not. */

@@ -95,7 +95,7 @@ final class FolderFiles implements LogFiles {
 
     @Override
     public void force() throws IOException {
-        force(folder);
+        platform.force(folder);
         for (Map.Entry<String, Object> name : Map.copyOf(newNames).entrySet()) {
             forceName(name.getKey());
             newNames.remove(name.getKey(), name.getValue()); // not earlier: another thread's force relies on it too
@@ -132,15 +132,7 @@ final class FolderFiles implements LogFiles {
         for (Path made : missing) {
             Path parent = made.getParent();
             if (parent != null) {
-                force(parent);
-            }
-        }
-    }
-
-    private void force(Path changed) throws IOException {
-        if (platform == Platform.POSIX) {
-            try (FileChannel channel = FileChannel.open(changed, StandardOpenOption.READ)) {
-                channel.force(true);
+                platform.force(parent);
             }
         }
     }

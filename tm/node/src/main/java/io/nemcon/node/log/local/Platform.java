@@ -1,5 +1,8 @@
 package io.nemcon.node.log.local;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Path;
+import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -19,6 +22,13 @@ enum Platform {
         @Override
         void change(Change change) throws IOException {
             change.run();
+        }
+
+        @Override
+        void force(Path folder) throws IOException {
+            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
         }
 
         @Override
@@ -78,4 +88,7 @@ enum Platform {
     ExecutorService transfers() {
         return null;
     }
+
+    /** Forces a folder's names to disk, if the system can do that. */
+    void force(Path folder) throws IOException {}
 }
