@@ -24,7 +24,7 @@ final class Cleaning {
             SELECT b.tx, b.place FROM (
                   (SELECT * FROM nemcon_branch WHERE shipped = 1 ORDER BY place LIMIT branches_max) UNION ALL
                   (SELECT * FROM nemcon_branch WHERE shipped = 0 ORDER BY place LIMIT branches_max)) b JOIN nemcon_redo r
-                  WHERE b.state IN ('C', 'O') AND b.since < now_ms - r.keep_ms AND b.since < newest - %d
+                  WHERE b.state IN ('C', 'O') AND b.since < now_ms - r.keep_ms AND b.since < newest - %s
                     AND (b.shipped = 1 OR r.shipping_until < now_ms - r.keep_ms)
                   ORDER BY b.place LIMIT branches_max""".formatted(BACKUP_MS);
 
@@ -34,7 +34,7 @@ final class Cleaning {
      */
     private static final String LATE = """
             SELECT tx FROM nemcon_branch
-                  WHERE shipped = 2 AND state IN ('R', 'O') AND since < now_ms - %d AND (place < highest OR place = 0) LIMIT branches_max""".formatted(LATE_VOTE_MS);
+                  WHERE shipped = 2 AND state IN ('R', 'O') AND since < now_ms - %s AND (place < highest OR place = 0) LIMIT branches_max""".formatted(LATE_VOTE_MS);
 
     private Cleaning() {}
 

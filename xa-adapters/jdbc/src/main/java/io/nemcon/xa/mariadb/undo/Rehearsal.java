@@ -40,8 +40,8 @@ final class Rehearsal {
                 .sorted()
                 .toList();
         for (int i = 0; i < variables.size(); i++) {
-            hide.append("SET @nemcon_saved_%d = %2$s; SET %2$s = NULL; ".formatted(i, variables.get(i)));
-            restore.append(" SET %2$s = @nemcon_saved_%1$d;".formatted(i, variables.get(i)));
+            hide.append("SET @nemcon_saved_%s = %2$s; SET %2$s = NULL; ".formatted(i, variables.get(i)));
+            restore.append(" SET %2$s = @nemcon_saved_%1$s;".formatted(i, variables.get(i)));
         }
         return ("\n"
                         + SqlTemplate.of("branches.sql", "rehearsal")

@@ -206,7 +206,7 @@ final class TableTriggers {
         String changed = "NOT (" + same(others) + ")";
         return """
                 BEGIN
-                  DECLARE EXIT HANDLER FOR %1$d IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
+                  DECLARE EXIT HANDLER FOR %1$s IF @nemcon_capture IS NOT NULL THEN RESIGNAL; END IF;
                   IF %2$s THEN
                     %3$s
                   END IF;

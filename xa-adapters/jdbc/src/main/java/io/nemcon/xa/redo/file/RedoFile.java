@@ -1,5 +1,6 @@
 package io.nemcon.xa.redo.file;
 
+import java.util.Locale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +23,12 @@ record RedoFile(Path path, String resource, long number, boolean newest) {
     private static final Pattern FILE_NAME_PATTERN = Pattern.compile("(.+)\\.(\\d{12})\\.redo");
 
     static Path path(Path folder, String resource, long number) {
-        return folder.resolve(String.format("%s.%012d.redo", resource, number));
+        return folder.resolve(String.format(Locale.ROOT, "%s.%012d.redo", resource, number));
     }
 
     /** Returns the empty file that exists if the database has lost the last branches of this file. */
     Path restoreMarker() {
-        return path.resolveSibling(String.format("%s.%012d.restored", resource, number));
+        return path.resolveSibling(String.format(Locale.ROOT, "%s.%012d.restored", resource, number));
     }
 
     /** Returns the files of a folder in the order in which they were written. */

@@ -1,5 +1,6 @@
 package io.nemcon.xa.mariadb.undo;
 
+import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.xa.mariadb.undo.TriggerMemory.TableCache;
@@ -73,6 +74,17 @@ class UndoScriptTest {
                 .collect(Collectors.joining("\n;;\n", "", "\n"));
 
         assertThat(script).isEqualTo(stored());
+    }
+
+    @Test
+    void theScriptHasTheSameDigitsInAnArabicLocale() throws Exception {
+        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
+        try {
+            whatMariaDbGetsIsWhatWasProved();
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
     }
 
     @Test
