@@ -1,5 +1,8 @@
 package io.nemcon.wire.client;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.net.ServerSocket;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.wire.WireConnection;
@@ -33,6 +36,7 @@ class HostNamesTest {
 
     @Test
     void aNodeIsFoundWhereItsNameHasGone() throws Exception {
+        assumeTrue(canListenOn("127.0.0.2") && canListenOn("127.0.0.3"), "macOS has only 127.0.0.1 by default");
         Path hosts = folder.resolve("hosts");
         Files.writeString(hosts, "127.0.0.2 other tm1 # a node\n");
         System.setProperty(HOSTS_FILE, hosts.toString());
@@ -53,6 +57,14 @@ class HostNamesTest {
         } finally {
             System.clearProperty(HOSTS_FILE);
             first.close();
+        }
+    }
+
+    private static boolean canListenOn(String address) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(address))) {
+            return socket.isBound();
+        } catch (IOException noSuchAddress) {
+            return false;
         }
     }
 
