@@ -289,7 +289,8 @@ public final class NemconDataSourceBuilder {
 
     /**
      * Sets whether {@link #build} tries the database out: it prepares a branch without rows, ends the session that did
-     * so, and commits the branch from another one. Takes some tens of milliseconds as a rule, 5 seconds at most.
+     * so, and commits the branch from another one. Takes some tens of milliseconds as a rule. No further check
+     * begins after 5 seconds, but a slow database gets 30 seconds for each answer.
      * Default: true.
      */
     public NemconDataSourceBuilder examine(boolean tryOut) {

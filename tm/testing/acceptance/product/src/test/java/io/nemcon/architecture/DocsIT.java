@@ -27,7 +27,7 @@ class DocsIT {
     private static final Path DOCS = Path.of("docs");
     private static final Path MODELS = Path.of("tm", "testing", "simulation", "model", "README.md");
 
-    private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w*(?:Test|Conformance))[.#](\\w+)`");
+    private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w*[a-z](?:Test|IT|Conformance))(?:[.#](\\w+))?`");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
@@ -54,7 +54,7 @@ class DocsIT {
             if (file.path().toString().endsWith(".java")) {
                 String name = file.path().getFileName().toString().replace(".java", "");
                 CODE.add(name);
-                if (name.endsWith("Test") || name.endsWith("Conformance")) {
+                if (name.endsWith("Test") || name.endsWith("IT") || name.endsWith("Conformance")) {
                     found(METHOD, file.lines()).forEach(method -> CODE.add(name + "." + method.group(1)));
                 }
             }
@@ -75,15 +75,12 @@ class DocsIT {
 
     @Test
     void everyTestThatAPageNamesExists() {
-        Set<String> missing = new TreeSet<>();
-        for (Content page : pages) {
-            found(NAMED_TEST, page.lines())
-                    .map(test -> test.group(1) + "." + test.group(2))
-                    .filter(test -> !CODE.contains(test))
-                    .forEach(test -> missing.add(page.path() + " names " + test));
-        }
+        List<String> named = pages.stream()
+                .flatMap(page -> found(NAMED_TEST, page.lines()))
+                .map(test -> test.group(2) == null ? test.group(1) : test.group(1) + "." + test.group(2))
+                .toList();
 
-        assertThat(missing).isEmpty();
+        assertThat(named).hasSizeGreaterThan(5).allMatch(CODE::contains, "is a class or a test method");
     }
 
     private static String text(Path page) {
