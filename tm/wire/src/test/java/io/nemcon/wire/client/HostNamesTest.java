@@ -1,9 +1,7 @@
 package io.nemcon.wire.client;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.net.ServerSocket;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
@@ -12,7 +10,9 @@ import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.net.Eventually;
 import io.nemcon.wire.server.WireServer;
 import io.nemcon.wire.server.WireServerConfig;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

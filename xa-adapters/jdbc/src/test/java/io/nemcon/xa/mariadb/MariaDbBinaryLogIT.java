@@ -147,8 +147,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void agentCompletesInterruptedOnePhaseCommitOfEndedSession(boolean witness, @TempDir Path folder)
-            throws Exception {
+    void agentCompletesInterruptedOnePhaseCommitOfEndedSession(boolean witness, @TempDir Path folder) throws Exception {
         BranchId id;
         try (Nemcon first = Nemcon.open(NemconConfig.embedded(folder))) {
             first.userTransaction().begin();

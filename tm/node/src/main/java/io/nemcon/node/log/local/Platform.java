@@ -1,12 +1,12 @@
 package io.nemcon.node.log.local;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Path;
-import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

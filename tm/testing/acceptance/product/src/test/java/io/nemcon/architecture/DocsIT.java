@@ -27,7 +27,8 @@ class DocsIT {
     private static final Path DOCS = Path.of("docs");
     private static final Path MODELS = Path.of("tm", "testing", "simulation", "model", "README.md");
 
-    private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w*[a-z](?:Test|IT|Conformance))(?:[.#](\\w+))?`");
+    private static final Pattern NAMED_TEST =
+            Pattern.compile("`([A-Z]\\w*[a-z](?:Test|IT|Conformance))(?:[.#](\\w+))?`");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
