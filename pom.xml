@@ -437,7 +437,7 @@
       <!-- The formatter, Error Prone and NullAway, which take longer than the compiler itself. -->
       <id>lint</id>
       <properties>
-        <lint>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* ${errorprone.off} -Xep:DefaultLocale:WARN -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint>
+        <lint>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* ${errorprone.off} -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint>
         <lint.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</lint.tests>
       </properties>
       <build>

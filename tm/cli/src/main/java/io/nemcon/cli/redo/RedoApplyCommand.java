@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -140,6 +141,7 @@ final class RedoApplyCommand implements Callable<Integer> {
             result.differences().forEach(difference -> out.printf("  %s%n", difference));
         }
         out.printf(
+                Locale.ROOT,
                 "%s%s with %s replayed, %d skipped because of conflicts, %d already present%n",
                 dryRun ? "dry run: " : "",
                 Plurals.count(back, "transaction"),

@@ -136,6 +136,7 @@ final class RedoListCommand implements Callable<Integer> {
         for (Line line : newest.lines) {
             String there = message(presence.get(line.branch().id()));
             out.printf(
+                    Locale.ROOT,
                     "%-24s  %-56s  %7d  %-16s  %s%n",
                     Instant.ofEpochMilli(line.branch().preparedAtMs()),
                     line.branch().id().gtrid(),

@@ -15,6 +15,7 @@ import io.nemcon.server.tree.service.TreeService;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -441,8 +442,10 @@ final class Connection {
 
     /** Returns the connection's line in the answers to the four-letter words. */
     String describe(boolean withSession) {
-        String details =
-                withSession ? ",sid=0x%x,to=%d".formatted(session, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)) : "";
-        return " %s[1](queued=%d%s)".formatted(socket.address(), waiting.size() + submitted.size(), details);
+        String details = withSession
+                ? String.format(Locale.ROOT, ",sid=0x%x,to=%d", session, TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
+                : "";
+        return String.format(
+                Locale.ROOT, " %s[1](queued=%d%s)", socket.address(), waiting.size() + submitted.size(), details);
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -130,7 +131,9 @@ public final class GroupRestore {
 
     private static void requireName(String group, ByteChunks state) throws LogException {
         var before = RESTORED.matcher(group);
-        String name = (before.matches() ? before.group(1) : group) + MARK + String.format("%08x", state.checksum());
+        String name = (before.matches() ? before.group(1) : group)
+                + MARK
+                + String.format(Locale.ROOT, "%08x", state.checksum());
         if (!name.equals(group)) {
             throw new LogException("group.name is " + group + ": set group.name=" + name
                     + " on every node of the restored group, so that nodes that were not restored from this"

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -222,8 +223,12 @@ public final class Tree {
 
     private Outcome compare(TreeCommand.CompareHash compare) {
         if (notedZxid != 0 && compare.atZxid() == notedZxid && compare.hash() != notedHash) {
-            throw new IllegalStateException("the tree at zxid 0x%x has the hash %x, but the leader's has %x"
-                    .formatted(notedZxid, notedHash, compare.hash()));
+            throw new IllegalStateException(String.format(
+                    Locale.ROOT,
+                    "the tree at zxid 0x%x has the hash %x, but the leader's has %x",
+                    notedZxid,
+                    notedHash,
+                    compare.hash()));
         }
         return Outcome.of(Code.OK);
     }

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (firstByte == TLS_HANDSHAKE || firstByte == TLS_ALERT) {
             return Faults.TLS_ON_ONE_SIDE;
         }
-        return String.format("it does not speak Nemcon's protocol (its first bytes are %08x)", first);
+        return String.format(Locale.ROOT, "it does not speak Nemcon's protocol (its first bytes are %08x)", first);
     }
 
     private void decodeFrame(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws LinkFault {
@@ -116,7 +117,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int received = FrameHeader.crc(in, start + FrameHeader.BYTES, bodyBytes);
         if (sent != received) {
             throw LinkFault.broken(String.format(
-                    "a frame of %d bytes was damaged in transit (CRC32C %08x became %08x)", bodyBytes, sent, received));
+                    Locale.ROOT,
+                    "a frame of %d bytes was damaged in transit (CRC32C %08x became %08x)",
+                    bodyBytes,
+                    sent,
+                    received));
         }
         byte[] body = new byte[bodyBytes];
         in.skipBytes(FrameHeader.BYTES).readBytes(body);

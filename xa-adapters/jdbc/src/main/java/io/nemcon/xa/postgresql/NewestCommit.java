@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.Position;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,8 @@ final class NewestCommit {
         return replayed == null || parse(replayed) >= position
                 ? ""
                 : "the server was promoted with its write-ahead log only up to " + replayed
-                        + ", but a branch was committed after %X/%X".formatted(position >>> 32, (int) position)
+                        + String.format(Locale.ROOT, ", but a branch was committed after %X/%X", position >>> 32, (int)
+                                position)
                         + " on timeline " + timeline
                         + ": that branch is missing, as is everything committed between the two positions";
     }

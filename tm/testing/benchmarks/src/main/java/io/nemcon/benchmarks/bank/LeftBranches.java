@@ -4,6 +4,7 @@ import io.nemcon.core.text.Plurals;
 import io.nemcon.harness.database.BankDatabases;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,11 @@ public final class LeftBranches {
                 return null;
             }
             if (nowNs > tellNs) {
-                talk.accept("%s prepared %d s after the kill"
-                        .formatted(
-                                Plurals.count(left, "branch is", "branches are"),
-                                Duration.ofNanos(nowNs - killedNs).toSeconds()));
+                talk.accept(String.format(
+                        Locale.ROOT,
+                        "%s prepared %d s after the kill",
+                        Plurals.count(left, "branch is", "branches are"),
+                        Duration.ofNanos(nowNs - killedNs).toSeconds()));
                 tellNs = nowNs + TELL_EVERY.toNanos();
             }
             Thread.sleep(POLL_MS);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Kills one application after another, each with so many branches in doubt. Used by one thread. */
@@ -58,7 +59,7 @@ public final class RecoveryRun {
         Balances.reset(databases);
         String name = "victim-" + branches + "-" + round;
         InDoubtConfig config = new InDoubtConfig(name, site.group().endpoints(), site.logins(name), branches);
-        talk.accept("%d branches, round %d: being prepared".formatted(branches, round));
+        talk.accept(String.format(Locale.ROOT, "%d branches, round %d: being prepared", branches, round));
         try (InDoubtProcess victim = InDoubtProcess.start(config, folder);
                 Writers writers = new Writers(site.logins(OTHER).get(0), config.transactions())) {
             writers.start(config.transactions(), LOCK_TIMEOUT);

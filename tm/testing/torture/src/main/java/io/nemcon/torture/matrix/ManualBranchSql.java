@@ -6,6 +6,7 @@ import io.nemcon.harness.database.BankDatabase;
 import io.nemcon.harness.database.DatabaseKind;
 import java.sql.SQLException;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** Prepares and rolls back branches manually, as an administrator would, in the SQL of each database. */
 enum ManualBranchSql {
@@ -56,8 +57,8 @@ enum ManualBranchSql {
         private String xid(BranchId branch) {
             HexFormat hex = HexFormat.of();
             String bqual = hex.formatHex(branch.bqual()) + "-" + hex.toHexDigits(branch.formatId());
-            return "'%-64s','%-64s',%d"
-                    .formatted("nemcon-" + branch.gtrid(), bqual, Integer.MAX_VALUE)
+            return String.format(
+                            Locale.ROOT, "'%-64s','%-64s',%d", "nemcon-" + branch.gtrid(), bqual, Integer.MAX_VALUE)
                     .replace(' ', '-');
         }
     };

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -146,7 +147,7 @@ public final class FaultRunner implements AutoCloseable {
     }
 
     private void write(String line) {
-        log.printf("%7.3f s: %s%n", (System.currentTimeMillis() - beganMs) / 1e3, line);
+        log.printf(Locale.ROOT, "%7.3f s: %s%n", (System.currentTimeMillis() - beganMs) / 1e3, line);
     }
 
     /**

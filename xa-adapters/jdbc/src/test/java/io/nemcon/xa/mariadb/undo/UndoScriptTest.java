@@ -77,11 +77,11 @@ class UndoScriptTest {
     }
 
     @Test
-    void theScriptHasTheSameDigitsInAnArabicLocale() throws Exception {
+    void generatedScriptHasTheSameDigitsInAnArabicLocale() throws Exception {
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            whatMariaDbGetsIsWhatWasProved();
+            generatedMariaDbScriptMatchesStoredScript();
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
         }
