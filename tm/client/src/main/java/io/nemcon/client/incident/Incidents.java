@@ -3,7 +3,7 @@ package io.nemcon.client.incident;
 import java.util.List;
 
 /**
- * The incidents of a client's ledger. A client can list them, unless its group requires credentials and its role is that of an application. A client with an embedded ledger, to which the
+ * The incidents of a client's ledger. A client with an embedded ledger, to which the
  * command line cannot connect, can also resolve them, under the same rules as the command line. Thread-safe.
  *
  * <p>Each method blocks up to the request timeout, and throws a {@link io.nemcon.node.GroupException} if the ledger
