@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last write of a branch that has failed, until it is repeated or a savepoint is restored. A duplicate key
+ * Remembers a write of a branch that has failed, until it is repeated or a savepoint is restored. A duplicate key
  * does not count, because applications try an insert on purpose. Thread-safe.
  */
 final class FailedWrites {
@@ -15,7 +15,12 @@ final class FailedWrites {
     private static final Set<Integer> DUPLICATE_KEY = Set.of(1, 1022, 1062, 1586, 2601, 2627);
 
     /** The message is left out, because it may quote the values of a row. */
-    private record Failure(String sql, @Nullable String state, int code) {}
+    private record Failure(String sql, @Nullable String state, int code) {
+        /** The same row would fail again, so a later success of the statement is that of another row. */
+        boolean rejectsRow() {
+            return state != null && (state.startsWith("22") || state.startsWith("23"));
+        }
+    }
 
     private volatile @Nullable Failure last;
 
@@ -23,14 +28,15 @@ final class FailedWrites {
         String state = error.getSQLState();
         boolean duplicate = UNIQUE_VIOLATION.equals(state)
                 || (INTEGRITY_VIOLATION.equals(state) && DUPLICATE_KEY.contains(error.getErrorCode()));
-        if (!duplicate) {
+        Failure earlier = last;
+        if (!duplicate && (earlier == null || !earlier.rejectsRow())) {
             last = new Failure(sql, state, error.getErrorCode());
         }
     }
 
     void onSuccess(String sql) {
         Failure failure = last;
-        if (failure != null && failure.sql().equals(sql)) {
+        if (failure != null && !failure.rejectsRow() && failure.sql().equals(sql)) {
             last = null;
         }
     }

@@ -24,9 +24,11 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
@@ -280,6 +282,24 @@ class WriteRisksTest {
     }
 
     @Test
+    void aLaterRowOfTheSameStatementDoesNotHideARejectedOne() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        try (Connection connection = source.getConnection();
+                PreparedStatement insert = connection.prepareStatement("insert into item values (?)")) {
+            insert.setObject(1, null);
+            assertThatThrownBy(insert::execute).isInstanceOf(SQLException.class);
+            insert.setInt(1, 1);
+            insert.execute();
+        }
+
+        assertThatThrownBy(transactions::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
     void aDuplicateKeyARepeatedWriteAndARestoredSavepointAreNoIgnoredFailures() throws Exception {
         start(RiskPolicy.REFUSE);
         transactions.begin();
@@ -288,9 +308,13 @@ class WriteRisksTest {
             Savepoint before = connection.setSavepoint();
             assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
             connection.rollback(before);
-            insert.setObject(1, null);
-            assertThatThrownBy(insert::execute).isInstanceOf(SQLException.class);
             insert.setInt(1, 1);
+            try (Connection other = DriverManager.getConnection("jdbc:h2:" + folder.resolve("shop"), "sa", "")) {
+                other.setAutoCommit(false);
+                other.createStatement().execute(INSERT);
+                assertThatThrownBy(insert::execute).isInstanceOf(SQLTimeoutException.class);
+                other.rollback();
+            }
             insert.execute();
             assertThatThrownBy(() -> execute(INSERT)).isInstanceOf(SQLException.class);
         }
