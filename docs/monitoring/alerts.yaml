@@ -1,4 +1,4 @@
-# Alerts for Prometheus. docs/monitoring.md says what to do for each.
+# Alerts for Prometheus. docs/operations/monitoring.md says what to do for each.
 # Metrics of nodes have the label "group", those of applications and agents have none.
 groups:
   # The nodes apply the rules, as they do for the console and for --check. Only the leader has a value while there is

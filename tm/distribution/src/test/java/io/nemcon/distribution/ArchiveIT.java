@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Tests the archive with the commands and configurations of docs/install.md. */
+/** Tests the archive with the commands and configurations of docs/operations/install.md. */
 class ArchiveIT {
 
-    private static final Path PAGE = Path.of("../../docs/install.md");
+    private static final Path PAGE = Path.of("../../docs/operations/install.md");
 
     @TempDir
     private static Path folder;

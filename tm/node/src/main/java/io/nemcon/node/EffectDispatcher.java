@@ -23,7 +23,7 @@ final class EffectDispatcher {
 
     private static final String HOW_TO_RESOLVE_EMBEDDED = ". Resolve it while the application runs:"
             + " nemcon.incidents().open() says how, and so does /actuator/nemconincidents in Spring Boot; see"
-            + " docs/incidents.md#with-an-embedded-ledger";
+            + " docs/operations/incidents.md#with-an-embedded-ledger";
 
     private final RoutineLog routine;
     private final Host host;

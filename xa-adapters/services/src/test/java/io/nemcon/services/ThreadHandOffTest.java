@@ -32,7 +32,7 @@ class ThreadHandOffTest extends OneLedger {
         return CompletableFuture.supplyAsync(work, thread);
     }
 
-    /** As docs/services.md shows it. */
+    /** As docs/guides/services.md shows it. */
     private <T> T onAnotherThread(Supplier<T> call) {
         try (ThreadHandOff handOff = called.handOff()) {
             return CompletableFuture.supplyAsync(handOff.wrap(call)).join();

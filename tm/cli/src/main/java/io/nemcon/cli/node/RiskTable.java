@@ -40,7 +40,8 @@ final class RiskTable {
             out.println("and " + Plurals.count(processes.size() - ROWS_MAX, "more row") + "; see --output json");
         }
         if (processes.keySet().stream().anyMatch(row -> row.urgency == Urgency.NEEDS_ATTENTION)) {
-            out.println("Each application's log has the details of its risks, and docs/risks.md has the remedies.");
+            out.println(
+                    "Each application's log has the details of its risks, and docs/reference/risks.md has the remedies.");
         }
     }
 

@@ -99,7 +99,7 @@ class InitializedGroupIT {
     void theApplicationsPropertiesConnectItWithinItsLimits() throws Exception {
         Path folder = operator.setup().resolve("clients/app");
         Map<String, String> spring = TextFile.properties(folder.resolve("application.properties"), repeated -> {});
-        String reference = Files.readString(Path.of("../../docs/reference.md")); // generated from the starter
+        String reference = Files.readString(Path.of("../../docs/reference/settings.md")); // generated from the starter
         assertThat(spring.keySet()).allMatch(key -> reference.contains("| `" + key + "` |"));
         assertThat(spring).containsEntry("nemcon.risks", "refuse");
 

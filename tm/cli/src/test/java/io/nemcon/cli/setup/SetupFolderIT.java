@@ -149,7 +149,7 @@ class SetupFolderIT {
         Files.writeString(credentials, "# ask Anna\napp.locks=zürich/*", StandardOpenOption.APPEND);
         String before = Files.readString(credentials);
         List<MatchResult> commands = Pattern.compile("(?m)^nemcon (credential add .*)$")
-                .matcher(Files.readString(Path.of("../../docs/security.md")))
+                .matcher(Files.readString(Path.of("../../docs/operations/security.md")))
                 .results()
                 .toList();
 

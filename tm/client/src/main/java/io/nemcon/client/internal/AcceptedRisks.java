@@ -18,7 +18,7 @@ public final class AcceptedRisks {
             String id = entry.split(":", 2)[0];
             if (RiskKind.withId(id).isEmpty()) {
                 throw new IllegalArgumentException("the accepted risks name '" + id
-                        + "', which is not the id of a risk; docs/risks.md lists the ids");
+                        + "', which is not the id of a risk; docs/reference/risks.md lists the ids");
             }
         }
     }

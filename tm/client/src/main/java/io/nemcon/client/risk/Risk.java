@@ -50,7 +50,8 @@ public record Risk(RiskKind kind, String subject, String detail, Status status) 
             case OPEN, REFUSED ->
                 (status == Status.OPEN ? "risk " : "refused risk ") + key() + ": " + found + " "
                         + kind.consequence() + " " + kind.remedy() + " To go on as it is, add '" + key()
-                        + "' to nemcon.accepted-risks (NemconConfig.acceptedRisks); see docs/risks.md#" + id();
+                        + "' to nemcon.accepted-risks (NemconConfig.acceptedRisks); see docs/reference/risks.md#"
+                        + id();
         };
     }
 }

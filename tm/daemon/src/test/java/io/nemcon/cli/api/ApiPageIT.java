@@ -28,10 +28,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API of a whole node, and docs/api.md: each of its commands is run as it stands there. */
+/** The API of a whole node, and docs/reference/api.md: each of its commands is run as it stands there. */
 class ApiPageIT {
 
-    private static final Path PAGE = Path.of("..", "..", "docs", "api.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "api.md");
     private static final Pattern COMMANDS = Pattern.compile("```\n(curl .*?)```", Pattern.DOTALL);
     private static final String ADDRESS = "127.0.0.1:7660";
 

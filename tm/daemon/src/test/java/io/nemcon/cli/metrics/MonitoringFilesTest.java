@@ -189,7 +189,7 @@ class MonitoringFilesTest {
 
     @Test
     void thePageSaysWhatToDoForEachAlert() throws Exception {
-        List<String> advised = ADVICE.matcher(Files.readString(DOCS.resolve("monitoring.md")))
+        List<String> advised = ADVICE.matcher(Files.readString(DOCS.resolve("operations/monitoring.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();
@@ -204,7 +204,7 @@ class MonitoringFilesTest {
     @Test
     void thePageListsTheRulesInTheOrderOfTheirRankAndEachSeverityHasItsAlert() throws Exception {
         List<String> listed = Pattern.compile("(?m)^\\| `([a-z_]+)` +\\| (critical|warning) ")
-                .matcher(Files.readString(DOCS.resolve("monitoring.md")))
+                .matcher(Files.readString(DOCS.resolve("operations/monitoring.md")))
                 .results()
                 .map(row -> (row.group(1) + " " + row.group(2)).toUpperCase(Locale.ROOT))
                 .toList();
@@ -265,7 +265,7 @@ class MonitoringFilesTest {
     @Test
     void everyMetricOfThePageIsThere() throws Exception {
         Set<String> missing = new TreeSet<>();
-        for (String page : List.of("monitoring.md", "spring-boot.md")) {
+        for (String page : List.of("operations/monitoring.md", "guides/spring-boot.md")) {
             NAMED.matcher(Files.readString(DOCS.resolve(page)))
                     .results()
                     .map(named -> named.group(1))
@@ -330,7 +330,7 @@ class MonitoringFilesTest {
                 .map(bucket -> Double.parseDouble(bucket.group(1)))
                 .toList();
         List<Double> ofPage = Pattern.compile("(\\d+)(us|ms|s)\\b")
-                .matcher(Files.readAllLines(DOCS.resolve("monitoring.md")).stream()
+                .matcher(Files.readAllLines(DOCS.resolve("operations/monitoring.md")).stream()
                         .filter(line -> line.startsWith("management.metrics.distribution.slo.nemcon="))
                         .findFirst()
                         .orElseThrow())

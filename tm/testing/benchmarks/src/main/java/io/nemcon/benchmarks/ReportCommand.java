@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         name = "report",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes results as tables and a chart into docs/performance.md and docs/img.",
+            "Writes results as tables and a chart into docs/reference/performance.md.",
             "",
             "Example: nemcon bench report tm.json pg.json crash.json"
         })
@@ -33,9 +33,9 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--docs",
             paramLabel = "DIR",
-            defaultValue = "docs",
+            defaultValue = "docs/reference",
             description = "Folder of performance.md (default ${DEFAULT-VALUE}).")
-    private Path docs = Path.of("docs");
+    private Path docs = Path.of("docs", "reference");
 
     @Spec
     private @Nullable CommandSpec spec;

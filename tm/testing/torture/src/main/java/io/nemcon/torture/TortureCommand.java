@@ -135,7 +135,7 @@ public final class TortureCommand implements Callable<Integer> {
             names = "--matrix",
             description =
                     "Instead of a plan of faults, stop or pause each process at each step of the protocol, or let the"
-                            + " step fail (docs/correctness.md). --mode undo adds the steps of undo logs. Runs transactions that"
+                            + " step fail (docs/internals/correctness.md). --mode undo adds the steps of undo logs. Runs transactions that"
                             + " the group decides and those that a database decides, unless --decided-by is given.")
     private boolean matrix;
 

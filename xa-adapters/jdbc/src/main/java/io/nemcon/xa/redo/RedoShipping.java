@@ -55,7 +55,8 @@ public final class RedoShipping {
                 throw new SQLException(
                         "resource " + settings.name()
                                 + ": redo.folder is set, but this user may not read the captured changes for the redo log: "
-                                + e.getMessage() + "; grant it the rights in docs/redo.md, or have a standalone agent"
+                                + e.getMessage()
+                                + "; grant it the rights in docs/operations/redo.md, or have a standalone agent"
                                 + " keep the redo log",
                         e.getSQLState(),
                         e);

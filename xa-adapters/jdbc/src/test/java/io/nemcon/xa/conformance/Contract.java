@@ -44,13 +44,13 @@ final class Contract {
             Status.HOLDS,
             "A commit inside a stored procedure",
             "A stored procedure can still commit. If the transaction then rolls back, or its one-phase commit is not"
-                    + " answered, [an incident reports that](databases.md#local-mode).");
+                    + " answered, [an incident reports that](../databases/README.md#local-mode).");
 
     private static final Entry LOCK_WAITS_NOT_VISIBLE = new Entry(
             Status.IMPOSSIBLE,
             "ends only by a timeout",
             "Nemcon cannot see who waits for whom, so the deadlock"
-                    + " [ends by a timeout](deadlocks.md#what-only-a-timeout-ends).");
+                    + " [ends by a timeout](../guides/deadlocks.md#what-only-a-timeout-ends).");
 
     private static final Entry NO_ROLLBACK_IN_H2 = new Entry(
             Status.IMPOSSIBLE,

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Generates the table of docs/guarantees.md from the {@link Contract}, and checks that the page has it.
+ * Generates the table of docs/concepts/guarantees.md from the {@link Contract}, and checks that the page has it.
  * {@code -Dtranscripts.update=true} writes it into the page.
  */
 class ContractPageTest {
 
-    private static final Path PAGE = Path.of("../../docs/guarantees.md");
+    private static final Path PAGE = Path.of("../../docs/concepts/guarantees.md");
     private static final String START_MARKER = "<!-- contract -->";
     private static final String END_MARKER = "<!-- end -->";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What {@code commit()} and {@code rollback()} say is true, however the database was declared. The system properties
- * are described in {@code docs/correctness.md}.
+ * are described in {@code docs/internals/correctness.md}.
  */
 class GeneratedTransactionsIT {
     private static final String SETUPS = System.getProperty("nemcon.setups", "");

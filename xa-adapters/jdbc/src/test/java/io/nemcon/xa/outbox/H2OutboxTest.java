@@ -26,7 +26,7 @@ class H2OutboxTest extends OutboxConformance {
         mailed.complete(id + " " + text);
     }
 
-    /** As docs/outbox.md has it. */
+    /** As docs/guides/outbox.md has it. */
     @Test
     void anyFunctionCanBeTheTarget() throws Exception {
         try (OutboxDelivery delivery =
@@ -38,7 +38,7 @@ class H2OutboxTest extends OutboxConformance {
         }
     }
 
-    /** As docs/outbox.md has it. */
+    /** As docs/guides/outbox.md has it. */
     @Test
     void aMessageOfAnotherKeyPassesAReminderForTomorrow() throws Exception {
         OutboxTarget target = message -> mail(message.id(), message.text());

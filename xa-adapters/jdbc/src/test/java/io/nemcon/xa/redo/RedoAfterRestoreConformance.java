@@ -147,9 +147,9 @@ abstract class RedoAfterRestoreConformance extends TestBank {
         closeSources();
     }
 
-    /** Checks that a user with only the privileges listed in docs/redo.md can copy changes to the redo log. */
+    /** Checks that a user with only the privileges listed in docs/operations/redo.md can copy changes to the redo log. */
     void assertShipsWithDocumentedPrivileges(String url, String database) throws Exception {
-        String page = Files.readString(Path.of("..", "..", "docs", "redo.md"));
+        String page = Files.readString(Path.of("..", "..", "docs", "operations", "redo.md"));
         String block = page.substring(page.indexOf("```sql", page.indexOf(database + ":")) + 6);
         for (String sql : block.substring(0, block.indexOf("```")).split(";")) {
             if (!sql.isBlank()) {

@@ -88,5 +88,5 @@ function risksOf(processes) {
         h("p", { class: "none" },
             all.length > RISKS_MAX && `Filter by name to see ${count(all.length - RISKS_MAX, "more risk")}. `,
             omitted && "Some processes have more risks than they report. ",
-            "Each application's log has the details, and docs/risks.md has the remedies."));
+            "Each application's log has the details, and docs/reference/risks.md has the remedies."));
 }

@@ -55,7 +55,7 @@ class LostTransfersIT extends EndToEnd {
         databases.create(10, 100);
         first = databases.servers().get(0);
         login = databases.login(first.bank(), "app");
-        if (kind() == DatabaseKind.POSTGRESQL) { // as docs/redo.md says
+        if (kind() == DatabaseKind.POSTGRESQL) { // as docs/operations/redo.md says
             PlainSql.execute(first.admin(), "GRANT SET ON PARAMETER session_replication_role TO " + login.user());
         }
         shell.expect(0, "undo", "install", "--url", login.url(), "--user", login.user(), "--all");
@@ -178,9 +178,9 @@ class LostTransfersIT extends EndToEnd {
         }
     }
 
-    /** The lines of docs/redo.md that a person types. */
+    /** The lines of docs/operations/redo.md that a person types. */
     private static List<String> commandsOfThePage() throws IOException {
-        Path page = Path.of("../../../../docs/redo.md");
+        Path page = Path.of("../../../../docs/operations/redo.md");
         return Files.readAllLines(page).stream()
                 .map(String::strip)
                 .filter(line -> line.startsWith("./nemcon redo "))

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/restore.md on two PostgreSQL servers, with the page's own statements, settings and commands. */
+/** Follows docs/operations/restore.md on two PostgreSQL servers, with the page's own statements, settings and commands. */
 @Tag("release")
 class PointInTimeRestoreIT extends EndToEnd {
 
-    private static final Path PAGE = Path.of("../../../../docs/restore.md");
+    private static final Path PAGE = Path.of("../../../../docs/operations/restore.md");
     private static final int ACCOUNTS = 10;
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
     private static final Pattern RESTORE = Pattern.compile("\"incident\":(\\d+),\"kind\":\"RESOURCE_SET_BACK\"");

@@ -162,7 +162,7 @@ class RestoredGroupIT extends EndToEnd {
         }
     }
 
-    /** As docs/operations.md says it. Returns where the group is to be found. */
+    /** As docs/operations/group.md says it. Returns where the group is to be found. */
     private String startRestored(Path copy, int count) throws Exception {
         List<WireEndpoint> nodes = WireEndpoints.free(count);
         List<Path> configs = new ArrayList<>();

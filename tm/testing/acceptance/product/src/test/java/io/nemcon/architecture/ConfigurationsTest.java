@@ -56,7 +56,7 @@ class ConfigurationsTest {
     @Test
     void theStandingAgentOfTheAgentsPageIsAccepted(@TempDir Path folder) throws Exception {
         Matcher example = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../../../docs/agents.md")));
+                .matcher(Files.readString(Path.of("../../../../docs/operations/agents.md")));
         assertThat(example.find()).isTrue();
         Path file = Files.writeString(folder.resolve("agent.properties"), example.group(1));
         Files.writeString(folder.resolve("agent.secret"), "correct-horse-battery\n");

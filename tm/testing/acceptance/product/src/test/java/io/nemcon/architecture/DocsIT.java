@@ -33,6 +33,7 @@ class DocsIT {
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
+    private static final Pattern NAMED_PAGE = Pattern.compile("(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
     private static final Pattern CLASS_AND_METHOD = Pattern.compile("`([A-Z][a-z]\\w*)\\.\\w+`");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)(?:\\.\\w+)?`");
@@ -123,7 +124,7 @@ class DocsIT {
     @Test
     void theFiguresOfTheReadmeAreThoseOfThePerformancePage() {
         String costs = section(Path.of("README.md"), "What it costs");
-        String measured = text(DOCS.resolve("performance.md"));
+        String measured = text(DOCS.resolve("reference/performance.md"));
 
         assertThat(FIGURE.matcher(costs).results().map(MatchResult::group))
                 .hasSizeGreaterThan(8)
@@ -153,12 +154,38 @@ class DocsIT {
         Path index = DOCS.resolve("README.md");
 
         assertThat(pages)
-                .filteredOn(page ->
-                        DOCS.equals(page.path().getParent()) && !page.path().equals(index))
+                .filteredOn(page -> page.path().startsWith(DOCS) && !page.path().equals(index))
                 .filteredOn(page -> !text(page.path()).contains("This page has moved"))
-                .extracting(page -> "](" + page.path().getFileName() + ")")
+                .extracting(page -> "](" + DOCS.relativize(page.path()) + ")")
                 .hasSizeGreaterThan(30)
                 .allMatch(text(index)::contains);
+    }
+
+    @Test
+    void pagesThatReleasedBuildsNameStillExist() {
+        Stream<String> printed =
+                Stream.of("correctness", "incidents", "monitoring", "operations", "performance", "redo", "torture");
+
+        assertThat(pages)
+                .extracting(Content::path)
+                .containsAll(printed.map(name -> DOCS.resolve(name + ".md")).toList());
+    }
+
+    @Test
+    void everyPageThatTheCodeNamesExists() {
+        List<MatchResult> named = files.stream()
+                .filter(file -> !pages.contains(file))
+                .flatMap(file -> found(NAMED_PAGE, file.lines()))
+                .toList();
+
+        assertThat(named).hasSizeGreaterThan(20).allSatisfy(name -> {
+            Path page = Path.of(name.group(1));
+            assertThat(project.root().resolve(page)).exists();
+            assertThat(text(page)).doesNotContain("This page has moved");
+            if (name.group(2) != null) {
+                assertThat(anchors(page(page))).contains(name.group(2));
+            }
+        });
     }
 
     /** The headings of a page, as links name them, and the anchors that keep older links working. */
@@ -175,7 +202,8 @@ class DocsIT {
 
     @Test
     void everyClassThatTheArchitectureNamesExists() {
-        Set<String> missing = found(CLASS, page(DOCS.resolve("architecture.md")).lines())
+        Set<String> missing = found(
+                        CLASS, page(DOCS.resolve("internals/architecture.md")).lines())
                 .map(type -> type.group(1))
                 .filter(type -> !CODE.contains(type))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -79,7 +79,7 @@ class NewcomerIT {
 
     @Test
     void theTutorialEndsWithAllItsMoney() throws Exception {
-        String page = withFreePorts(Files.readString(ReadmePage.CHECKOUT.resolve("docs/tutorial.md")));
+        String page = withFreePorts(Files.readString(ReadmePage.CHECKOUT.resolve("docs/start/tutorial.md")));
         for (MatchResult file : find("Save this as `([^`]+)`:\n\n```\\w+\n(.*?)```", page)) {
             Files.writeString(folder.resolve(file.group(1)), file.group(2));
         }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The code that docs/locks.md, service-discovery.md, services.md and jta.md show, as it is written there. */
+/** The code that docs/guides/locks.md, service-discovery.md, services.md and jta.md show, as it is written there. */
 class PagesCodeTest {
 
     private static Nemcon nemcon;

@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Generates the tables of docs/reference.md from comments, constants and the help of commands, and checks that the page
+ * Generates the tables of docs/reference/settings.md from comments, constants and the help of commands, and checks that the page
  * has them. {@code -Dtranscripts.update=true} writes them into the page.
  */
 class ReferencePageTest {
     private static final Path CHECKOUT = Path.of("../../../..");
-    private static final Path PAGE = CHECKOUT.resolve("docs/reference.md");
+    private static final Path PAGE = CHECKOUT.resolve("docs/reference/settings.md");
     private static final String STARTER = "xa-adapters/spring-boot-starter";
     private static final String COMMENT = "/\\*\\*((?:(?!\\*/).)*+)\\*/\\s*";
 

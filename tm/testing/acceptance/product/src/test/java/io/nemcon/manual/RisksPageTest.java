@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Generates the list of docs/risks.md from {@link RiskKind}, and checks that the page has it. {@code
+ * Generates the list of docs/reference/risks.md from {@link RiskKind}, and checks that the page has it. {@code
  * -Dtranscripts.update=true} writes it into the page.
  */
 class RisksPageTest {
     private static final Path CHECKOUT = Path.of("../../../..");
-    private static final Path PAGE = CHECKOUT.resolve("docs/risks.md");
+    private static final Path PAGE = CHECKOUT.resolve("docs/reference/risks.md");
     private static final Path SOURCE = CHECKOUT.resolve("tm/client/src/main/java/io/nemcon/client/risk/RiskKind.java");
     private static final String MARKER = "<!-- generated: risks -->\n";
     /** The comment that begins a group of constants, or a constant. */

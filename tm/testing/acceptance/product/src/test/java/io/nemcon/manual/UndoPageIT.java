@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Runs the examples of docs/undo.md as they are written, on a PostgreSQL that can't prepare. */
+/** Runs the examples of docs/guides/undo.md as they are written, on a PostgreSQL that can't prepare. */
 class UndoPageIT {
 
-    private static final Path PAGE = Path.of("../../../../docs/undo.md");
+    private static final Path PAGE = Path.of("../../../../docs/guides/undo.md");
     private static final Path THIS = Path.of("src/test/java/io/nemcon/manual/UndoPageIT.java");
 
     /** The page's database. */

@@ -22,7 +22,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
-/** Clients of the stock service, set up as docs/services.md shows it. */
+/** Clients of the stock service, set up as docs/guides/services.md shows it. */
 record ClientsByHand(
         String address, RestClient rest, RestTemplate template, WebClient web, FeignStock feign, ManagedChannel grpc) {
 

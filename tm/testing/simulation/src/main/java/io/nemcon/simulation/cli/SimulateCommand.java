@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "nemcon simulate",
         description = {
-            "Runs Nemcon in simulated worlds with random faults, and checks what docs/correctness.md promises.",
+            "Runs Nemcon in simulated worlds with random faults, and checks what docs/internals/correctness.md promises.",
             "",
             "A world has nodes, applications, databases, a network and clocks of its own, and runs the product's"
                     + " code. The same seed always gives the same world. With JDK 21 or newer it is twice as fast."

@@ -140,7 +140,7 @@ final class Failovers implements AutoCloseable {
 
     /**
      * Waits until a transfer is committed that was not even prepared before. Its loss has to be noticed, which is not
-     * promised for work in one database alone (docs/incidents.md). Returns false if there is none in time.
+     * promised for work in one database alone (docs/operations/incidents.md). Returns false if there is none in time.
      */
     private boolean awaitNewTransfer(Duration timeout) throws SQLException, InterruptedException {
         int before = server.prepared().size() + Banks.transfers(server);
@@ -161,7 +161,7 @@ final class Failovers implements AutoCloseable {
     }
 
     /**
-     * MariaDB and MySQL may lose the last second of work of killed apps unnoticed (docs/incidents.md). So this waits
+     * MariaDB and MySQL may lose the last second of work of killed apps unnoticed (docs/operations/incidents.md). So this waits
      * until one app has reported two more steps of its commit counter, of which the first may be an old one.
      */
     private void requireNewReports() throws IOException, InterruptedException {

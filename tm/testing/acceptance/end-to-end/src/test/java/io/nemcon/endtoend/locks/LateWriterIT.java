@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A process that wakes up after it lost its lock writes nothing more. In a transaction the group refuses the commit,
- * also with one database. Outside of one the row refuses it, if statements carry the fencing token as docs/locks.md
+ * also with one database. Outside of one the row refuses it, if statements carry the fencing token as docs/guides/locks.md
  * says.
  */
 @Tag("release")

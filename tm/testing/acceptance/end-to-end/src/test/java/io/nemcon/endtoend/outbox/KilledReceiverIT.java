@@ -100,7 +100,7 @@ class KilledReceiverIT {
         assertThat(arrived).isEqualTo(sent);
     }
 
-    /** The code of docs/outbox.md. */
+    /** The code of docs/guides/outbox.md. */
     private void sendAsThePageDoes(String brokers) throws Exception {
         try (Nemcon nemcon = Nemcon.open(NemconConfig.group(group.endpoints()));
                 NemconDataSource orders = databases

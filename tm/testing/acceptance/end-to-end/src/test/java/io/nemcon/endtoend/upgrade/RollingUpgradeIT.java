@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Upgrades released nodes and applications under load, as docs/upgrading.md describes it: the followers, then the
+ * Upgrades released nodes and applications under load, as docs/operations/upgrading.md describes it: the followers, then the
  * leader, and then the applications. One application has the group log its decisions, so its commits show that the
  * group has a quorum. The other one uses last resource commit if its release has that.
  */

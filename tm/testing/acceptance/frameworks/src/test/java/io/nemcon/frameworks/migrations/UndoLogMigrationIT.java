@@ -80,7 +80,7 @@ class UndoLogMigrationIT {
     @Test
     void theChangeSetIsAsThePageHasIt() throws IOException {
         Matcher block = Pattern.compile("```xml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../../../docs/undo.md")));
+                .matcher(Files.readString(Path.of("../../../../docs/guides/undo.md")));
 
         assertThat(block.find()).isTrue();
         assertThat(Files.readString(Path.of("src/test/resources/migrations/liquibase.xml")))

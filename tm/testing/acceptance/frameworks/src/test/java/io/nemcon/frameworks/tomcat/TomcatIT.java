@@ -54,7 +54,7 @@ class TomcatIT {
 
     @Test
     void theManualShowsThisContextFile() throws Exception {
-        assertThat(Path.of("../../../../docs/frameworks.md"))
+        assertThat(Path.of("../../../../docs/guides/frameworks.md"))
                 .content()
                 .contains(Files.readString(WEBAPP.resolve("META-INF/context.xml")));
     }

@@ -21,8 +21,8 @@ class DocumentationIT {
 
     private static final List<Path> PAGES = List.of(
             Path.of("../../../../README.md"),
-            Path.of("../../../../docs/spring-boot.md"),
-            Path.of("../../../../docs/testing.md"));
+            Path.of("../../../../docs/guides/spring-boot.md"),
+            Path.of("../../../../docs/guides/testing.md"));
 
     @Test
     void eachPropertyOfThePagesIsOneOfTheStarter() throws IOException {
