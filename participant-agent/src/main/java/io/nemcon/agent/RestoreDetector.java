@@ -122,17 +122,15 @@ final class RestoreDetector {
             ok = evidence.isEmpty();
             incident = ok ? 0 : openRestoreIncident(resource, evidence);
         }
-        if (serverIncarnation
-                != 0) { // Before ledger version 7 the coordinator refuses this request, and works without it.
-            Result admitted =
-                    coordinator.requestIfKnown(new DeciderCommand.Admitted(resource, serverIncarnation, number));
-            if (ok && admitted instanceof Result.Done) {
-                incident = awaitCommitReportsAndFindIncident(resource);
-                ok = incident == 0;
-            }
-        }
+        // Before ledger version 7 the coordinator refuses this request, and works without it.
+        boolean admitted = serverIncarnation != 0
+                && coordinator.requestIfKnown(new DeciderCommand.Admitted(resource, serverIncarnation, number))
+                        instanceof Result.Done;
         if (ok) {
-            return Finding.OK;
+            incident = admitted ? awaitCommitReportsAndFindIncident(resource) : findIncidentOpenedMeanwhile(resource);
+            if (incident == 0) {
+                return Finding.OK;
+            }
         }
         if (incident != 0) {
             position.setBackIsKnown();
@@ -147,15 +145,26 @@ final class RestoreDetector {
         long incident = findOpenRestoreIncident(resource);
         if (incident == 0) {
             String evidence = findLostCommitEvidence(resource, position, counters);
-            if (evidence.isEmpty()) {
+            incident = evidence.isEmpty()
+                    ? findIncidentOpenedMeanwhile(resource)
+                    : openRestoreIncident(resource, evidence);
+            if (evidence.isEmpty() && incident == 0) {
                 return Finding.OK;
             }
-            incident = openRestoreIncident(resource, evidence);
         }
         if (incident != 0) {
             position.setBackIsKnown();
         }
         return new Finding("", describeSuspension(resource, incident));
+    }
+
+    /**
+     * A process forgets its lost commits once their incident is open. If another thread has opened it during this check,
+     * the check has found no evidence, so work may begin only after a second look. An agent begins no work.
+     */
+    private long findIncidentOpenedMeanwhile(ResourceName resource)
+            throws GroupUnreachableException, InterruptedException {
+        return commitReportsTimeout.isZero() ? 0 : findOpenRestoreIncident(resource);
     }
 
     /** Returns evidence other than transaction numbers that the database lacks commits; empty if there is none. */
