@@ -23,7 +23,8 @@ const HELP = [
 /** @param page returns the page that is shown now */
 export function keys(page) {
     addEventListener("keydown", (event) => {
-        const typing = event.target.closest?.("input, select, textarea, dialog");
+        // A dialog that has just been closed can keep the focus until the next frame.
+        const typing = event.target.closest?.("input, select, textarea, dialog[open]");
         if (typing || event.ctrlKey || event.metaKey || event.altKey || localStorage.getItem(OFF)) {
             return;
         }
