@@ -100,7 +100,9 @@ class LastResourceClientIT {
 
     private int countDatabaseMessages(DecidedBy decidedBy) throws Exception {
         try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
-            return countDatabaseMessages(decidedBy, proxy.port(), RequestCounter.startingWith(UPDATE, proxy));
+            // Once a second, a step of the commit counter borrows the connection between two transactions.
+            RequestCounter requests = RequestCounter.startingWithAndPausingAt(UPDATE, "counter", proxy);
+            return countDatabaseMessages(decidedBy, proxy.port(), requests);
         }
     }
 
