@@ -7,6 +7,7 @@ import io.nemcon.core.text.Durations;
 import io.nemcon.demo.Launcher;
 import io.nemcon.server.raft.RaftLimits;
 import io.nemcon.wire.WireLimits;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -44,15 +45,46 @@ class ReferencePageTest {
     private static final Map<String, String> DEPENDING_ON_THE_MACHINE =
             Map.of("sendingBytesMax", "half of the maximum heap, and at least 67,108,864");
 
+    /** The properties that mean the same as the method of their name. The page describes each pair once. */
+    private static final Pattern LIKE_ITS_METHOD = Pattern.compile("nemcon\\.(?:"
+            + "secret|trust|read-from|(?:transaction|request)-timeout|session-ttl|\\w+-max"
+            + "|datasource\\.NAME\\.(?:answer-timeout|one-phase-witness|server-timeouts|witness-schema)"
+            + "|outbox\\.(?:owner|other-owners|adopt))");
+
+    private static final Pattern OTHER_PROTOCOL = Pattern.compile("(?i)zookeeper|eureka|consul");
+
+    /** A row of a table of settings. Its default is Markdown, and empty if there is none. */
+    private record Setting(String name, String byDefault, String description) {
+        String row() {
+            return "`" + name + "` | " + byDefault + " | " + description;
+        }
+
+        /** Returns the start of the signature of the method that has this property's name. */
+        String method() {
+            return Pattern.compile("-(\\w)")
+                            .matcher(name.substring(name.lastIndexOf('.') + 1))
+                            .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT))
+                    + "(";
+        }
+    }
+
     @Test
     void thePageHasWhatTheCodeSays() throws Exception {
         Map<String, String> tables = new LinkedHashMap<>();
-        tables.put("client", methods("tm/client", "client.NemconConfig"));
-        tables.put("data source", methods("xa-adapters/jdbc", "xa.NemconDataSourceBuilder"));
-        tables.put("outbox", methods("participant-agent", "agent.outbox.OutboxSettings"));
-        tables.put("spring", springProperties());
-        tables.put("server", keys("server"));
-        tables.put("agent", keys("agent"));
+        Map<String, String> client = methods("tm/client", "client.NemconConfig");
+        Map<String, String> dataSource = methods("xa-adapters/jdbc", "xa.NemconDataSourceBuilder");
+        Map<String, String> outbox = methods("participant-agent", "agent.outbox.OutboxSettings");
+        Map<String, String> methods = new LinkedHashMap<>(client);
+        methods.putAll(dataSource);
+        methods.putAll(outbox);
+        List<Setting> properties = springProperties().toList();
+        List<Setting> node = keys("server");
+        tables.put("spring", settingsTable("property", properties.stream().map(one -> described(one, methods))));
+        tables.put("client", methodsTable(client, properties));
+        tables.put("data source", methodsTable(dataSource, properties));
+        tables.put("outbox", methodsTable(outbox, properties));
+        tables.put("server", settingsTable("key", withEqualPortKeysJoined(node)));
+        tables.put("agent", agentKeys(node));
         tables.put("reasons", reasons());
         tables.put("limits", limits());
         tables.put("limits of processes", limitsOfProcesses());
@@ -72,35 +104,74 @@ class ReferencePageTest {
         assertThat(PAGE).as("run this test with -Dtranscripts.update=true").hasContent(page);
     }
 
-    private static String methods(String module, String type) throws IOException {
+    /** Returns the descriptions of a builder's methods by their signatures. */
+    private static Map<String, String> methods(String module, String type) throws IOException {
         String name = type.substring(type.lastIndexOf('.') + 1);
         String setter = COMMENT + "public (?:static )?" + name + " (\\w+\\([^)]*\\))";
-        return table(
-                "method | description",
-                find(setter, source(module, type)).map(one -> "`" + one.group(2) + "` | " + text(one.group(1))));
+        Map<String, String> methods = new LinkedHashMap<>();
+        find(setter, source(module, type))
+                .forEach(one -> methods.put(
+                        one.group(2),
+                        capitalized(
+                                text(one.group(1)).replaceFirst("^Sets ", "").replace(" Default: none.", ""))));
+        assertThat(methods).as(type).hasSizeGreaterThan(4);
+        return methods;
     }
 
-    private static String springProperties() throws IOException {
+    /** Gives a property the description of its method, which has more detail, if the two mean the same. */
+    private static Setting described(Setting property, Map<String, String> methods) {
+        if (!LIKE_ITS_METHOD.matcher(property.name()).matches()) {
+            return property;
+        }
+        List<String> signatures = methods.keySet().stream()
+                .filter(signature -> signature.startsWith(property.method()))
+                .toList();
+        assertThat(signatures).as("the methods for %s", property.name()).hasSize(1);
+        String description = methods.get(signatures.get(0));
+        return new Setting(
+                property.name(),
+                property.byDefault(),
+                property.byDefault().isEmpty() ? description : description.replaceFirst(" Default: [^.]*\\.", ""));
+    }
+
+    private static String methodsTable(Map<String, String> methods, List<Setting> properties) {
+        List<String> shared = methods.keySet().stream()
+                .filter(signature -> properties.stream()
+                        .filter(one -> LIKE_ITS_METHOD.matcher(one.name()).matches())
+                        .anyMatch(one -> signature.startsWith(one.method())))
+                .toList();
+        Stream<String> own = methods.keySet().stream()
+                .filter(signature -> !shared.contains(signature))
+                .map(signature -> code(withoutParameterNames(signature)) + " | " + methods.get(signature));
+        String others = codeList(shared.stream().map(ReferencePageTest::withoutParameterNames))
+                + " | Like the [properties](#spring-boot-properties) of these names.";
+        return table("method | description", Stream.concat(own, Stream.of(others)));
+    }
+
+    private static String withoutParameterNames(String signature) {
+        return signature.replaceAll(" \\w+([,)])", "$1");
+    }
+
+    private static Stream<Setting> springProperties() throws IOException {
         String database = source(STARTER, "spring.boot.DatabaseProperties");
         int liquibase = database.indexOf("public static class Liquibase");
         String metadata = Files.readString(CHECKOUT.resolve(
                 STARTER + "/src/main/resources/META-INF/additional-spring-configuration-metadata.json"));
         String entry = "\"name\": \"(.*?)\".*?\"description\": \"(.*?)\"(?:,\\s*\"defaultValue\": (\\w+))?";
-        Stream<String> rows = Stream.of(
+        return Stream.of(
                         fields("nemcon.", source(STARTER, "spring.boot.NemconProperties")),
                         fields("nemcon.datasource.NAME.", database.substring(0, liquibase)),
                         fields("nemcon.datasource.NAME.liquibase.", database.substring(liquibase)),
                         fields("nemcon.services.", source(STARTER, "spring.boot.services.ServicesProperties")),
                         fields("nemcon.discovery.", source(STARTER, "spring.boot.cloud.DiscoveryProperties")),
                         fields("nemcon.locks.", source(STARTER, "spring.boot.locking.LockProperties")),
-                        find(entry, metadata).map(one -> row(one.group(1), one.group(3), one.group(2))))
+                        find(entry, metadata).map(one -> setting(one.group(1), one.group(3), one.group(2))))
                 .flatMap(part -> part);
-        return table("property | default | description", rows);
     }
 
-    private static Stream<String> fields(String prefix, String source) {
+    private static Stream<Setting> fields(String prefix, String source) {
         return find(COMMENT + "(?:@\\w+\\s*)?private ([^;=(]+) (\\w+)(?: = ([^;]+))?;", source)
-                .map(field -> row(
+                .map(field -> setting(
                         prefix + field.group(3).replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT),
                         field.group(2).equals("boolean") && field.group(4) == null ? "false" : value(field.group(4)),
                         text(field.group(1))));
@@ -111,33 +182,67 @@ class ReferencePageTest {
         if (initializer == null || initializer.endsWith("()")) {
             return null;
         }
-        if (initializer.equals("NemconConfig.CLOSE_TIMEOUT")) {
-            return NemconConfig.CLOSE_TIMEOUT.toSeconds() + "s";
-        }
-        if (initializer.equals("NemconConfig.TRANSACTION_TIMEOUT")) {
-            return NemconConfig.TRANSACTION_TIMEOUT.toSeconds() + "s";
+        for (Class<?> type : List.of(NemconConfig.class, AdapterSettings.class)) {
+            if (initializer.startsWith(type.getSimpleName() + ".")) {
+                Object value = constant(type, initializer.substring(initializer.indexOf('.') + 1));
+                return value instanceof Duration duration ? duration.toSeconds() + "s" : value.toString();
+            }
         }
         if (initializer.startsWith("Duration.ofSeconds(")) {
             return initializer.replaceAll("\\D", "") + "s";
         }
+        assertThat(initializer)
+                .as("a default that is a literal or a value of an enum")
+                .doesNotContain("_");
         return initializer.contains("\"")
                 ? initializer.split("\"")[1]
                 : initializer.substring(initializer.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    private static String keys(String command) {
+    private static List<Setting> keys(String command) {
         CommandLine help = Launcher.commandLine().getSubcommands().get(command);
         help.setUsageHelpWidth(1_000);
-        return table(
-                "key | default | description",
-                KEY.matcher(help.getUsageMessage())
-                        .results()
-                        .map(key -> row(
-                                key.group(1), key.group(2), key.group(3).strip().replaceAll("\\s+", " "))));
+        return KEY.matcher(help.getUsageMessage())
+                .results()
+                .map(key ->
+                        setting(key.group(1), key.group(2), key.group(3).strip().replaceAll("\\s+", " ")))
+                .map(ReferencePageTest::withDefaultInItsColumn)
+                .toList();
+    }
+
+    private static Setting withDefaultInItsColumn(Setting key) {
+        Matcher end = Pattern.compile("(.*) \\(default: (.*)\\)").matcher(key.description());
+        return end.matches() ? new Setting(key.name(), end.group(2).replaceFirst("^none$", ""), end.group(1)) : key;
+    }
+
+    /** Gives one row to the keys of the ports for other protocols that differ only in the name of the protocol. */
+    private static Stream<Setting> withEqualPortKeysJoined(List<Setting> keys) {
+        Map<String, List<Setting>> equal = keys.stream()
+                .collect(Collectors.groupingBy(
+                        key -> OTHER_PROTOCOL.matcher(key.row()).replaceAll(""),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return equal.values().stream()
+                .map(same -> same.size() == 1
+                        ? same.get(0)
+                        : new Setting(
+                                same.stream().map(Setting::name).collect(Collectors.joining("`, `")),
+                                same.get(0).byDefault(),
+                                same.get(0)
+                                        .description()
+                                        .replaceAll("(ZooKeeper|Eureka)'s", "that protocol's")
+                                        .replaceAll("for (zookeeper|eureka)\\.certificate", "for that certificate")));
+    }
+
+    private static String agentKeys(List<Setting> node) {
+        List<Setting> agent = keys("agent");
+        String shared = codeList(agent.stream().filter(node::contains).map(Setting::name));
+        return settingsTable("key", agent.stream().filter(key -> !node.contains(key))) + "| " + shared
+                + " | | as for a node |\n";
     }
 
     private static String reasons() throws IOException {
-        return table(
+        return longTable(
                 "reason | meaning",
                 find(COMMENT + "([A-Z_]+)\\b", source("tm/core", "core.protocol.Reason"))
                         .filter(one -> !one.group(2).equals("NONE"))
@@ -161,27 +266,50 @@ class ReferencePageTest {
                     assertThat(one.group(1))
                             .as("the comment of %s in %s", one.group(2), type)
                             .isNotNull();
-                    rows.add(text(one.group(1)) + " | "
-                            + number(field(Class.forName(type), one.group(2)).get(null)));
+                    rows.add(text(one.group(1)) + " | " + number(constant(Class.forName(type), one.group(2))));
                 }
             }
         }
-        rows.addAll(components(source("tm/server", "server.raft.RaftLimits"), RaftLimits.standard(), "Log"));
-        rows.addAll(components(source("tm/wire", "wire.WireLimits"), WireLimits.defaults(), "Network"));
-        return table("limit | value", rows.stream());
+        String length = "Characters in ";
+        return String.join(
+                "\n",
+                longTable("group | limit", rows.stream().filter(row -> !row.startsWith(length))),
+                longTable(
+                        "characters in | limit",
+                        rows.stream().filter(row -> row.startsWith(length)).map(row -> row.substring(length.length()))),
+                table("log | limit", components(source("tm/server", "server.raft.RaftLimits"), RaftLimits.standard())),
+                table("network | limit", components(source("tm/wire", "wire.WireLimits"), WireLimits.defaults())));
     }
 
-    /** Each line of limits.txt names a constant that users can run into, and describes it. */
+    /**
+     * Each line of limits.txt names a constant that users can run into, and describes it. A line that begins with
+     * {@code #} is the heading of the next table.
+     */
     private static String limitsOfProcesses() throws Exception {
-        List<String> rows = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("src/test/resources/io/nemcon/manual/limits.txt"))) {
-            int space = line.indexOf(' ');
-            int dot = line.lastIndexOf('.', space);
-            Field constant =
-                    field(Class.forName("io.nemcon." + line.substring(0, dot)), line.substring(dot + 1, space));
-            rows.add(line.substring(space + 1) + " | " + number(constant.get(null)));
+        List<String> tables = new ArrayList<>();
+        String limits = Files.readString(Path.of("src/test/resources/io/nemcon/manual/limits.txt"));
+        for (String part : limits.split("\\R\\R")) {
+            List<String> lines = part.lines().toList();
+            List<String> rows = new ArrayList<>();
+            for (String line : lines.subList(1, lines.size())) {
+                int space = line.indexOf(' ');
+                int dot = line.lastIndexOf('.', space);
+                Class<?> type = Class.forName("io.nemcon." + line.substring(0, dot));
+                rows.add(line.substring(space + 1) + " | " + number(constant(type, line.substring(dot + 1, space))));
+            }
+            assertThat(lines.get(0)).startsWith("# ");
+            tables.add(table(lines.get(0).substring(2) + " | limit", rows.stream()));
         }
-        return table("limit | value", rows.stream());
+        assertThat(limits.lines()).hasSizeGreaterThan(10);
+        return String.join("\n", tables);
+    }
+
+    private static Object constant(Class<?> type, String name) {
+        try {
+            return field(type, name).get(null);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static Field field(Class<?> outer, String name) {
@@ -196,7 +324,7 @@ class ReferencePageTest {
         return field;
     }
 
-    private static List<String> components(String source, Record limits, String area) throws Exception {
+    private static Stream<String> components(String source, Record limits) throws Exception {
         List<String> rows = new ArrayList<>();
         for (RecordComponent component : limits.getClass().getRecordComponents()) {
             String comment = find("@param " + component.getName() + " (.*?)(?=\\* @|\\*/)", source)
@@ -205,9 +333,9 @@ class ReferencePageTest {
                     .group(1);
             String value = DEPENDING_ON_THE_MACHINE.getOrDefault(
                     component.getName(), number(component.getAccessor().invoke(limits)));
-            rows.add(area + ", `" + component.getName() + "`: " + text(comment) + " | " + value);
+            rows.add("`" + component.getName() + "`: " + text(comment) + " | " + value);
         }
-        return rows;
+        return rows.stream();
     }
 
     private static String number(Object value) {
@@ -216,14 +344,34 @@ class ReferencePageTest {
                 : String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
     }
 
-    private static String row(String name, String byDefault, String description) {
-        return "`" + name + "` | " + (byDefault == null ? "" : "`" + byDefault + "`") + " | " + description;
+    private static Setting setting(String name, String byDefault, String description) {
+        return new Setting(name, byDefault == null ? "" : code(byDefault), description);
+    }
+
+    private static String code(String text) {
+        return "`" + text + "`";
+    }
+
+    private static String codeList(Stream<String> names) {
+        return names.map(ReferencePageTest::code).collect(Collectors.joining(", "));
+    }
+
+    private static String capitalized(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
+    private static String settingsTable(String kind, Stream<Setting> settings) {
+        return longTable(kind + " | default | description", settings.map(Setting::row));
+    }
+
+    private static String longTable(String heading, Stream<String> rows) {
+        List<String> all = rows.toList();
+        assertThat(all).as(heading).hasSizeGreaterThan(10);
+        return table(heading, all.stream());
     }
 
     private static String table(String heading, Stream<String> rows) {
-        List<String> all = rows.toList();
-        assertThat(all).as(heading).hasSizeGreaterThan(heading.startsWith("method") ? 4 : 10);
-        return Stream.concat(Stream.of(heading, heading.replaceAll("\\w+", "---")), all.stream())
+        return Stream.concat(Stream.of(heading, heading.replaceAll("[^| ][^|]*[^| ]", "---")), rows)
                 .map(row -> "| " + row + " |\n")
                 .collect(Collectors.joining());
     }
