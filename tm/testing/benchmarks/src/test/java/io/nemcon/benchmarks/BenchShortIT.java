@@ -25,7 +25,7 @@ class BenchShortIT extends ShortBench {
     }
 
     @Test
-    void everyManagerCommitsResourcesThatDoNothing() throws Exception {
+    void everyTransactionManagerIsMeasuredWithNoOpResources() throws Exception {
         BenchResult result = runShort("tm");
 
         assertThat(result.rows()).extracting(Row::system).isEqualTo(names(SystemName.managers()));
@@ -56,7 +56,7 @@ class BenchShortIT extends ShortBench {
     }
 
     @Test
-    void theyDoSoUnderLocksOfEitherKind() throws Exception {
+    void transfersAreMeasuredUnderNemconAndZooKeeperLocks() throws Exception {
         BenchResult result = runShort("guarded");
 
         assertThat(result.rows()).extracting(Row::system).isEqualTo(names(SystemName.guardedAndNot()));
@@ -64,14 +64,14 @@ class BenchShortIT extends ShortBench {
     }
 
     @Test
-    void transfersThatDeadlockAreCountedAlsoIfTheirThreadsNeverEnd() throws Exception {
+    void contendedBenchmarkReportsEachSystemDespiteDeadlocks() throws Exception {
         BenchResult result = runShort("contended", "--systems", "nemcon-embedded,atomikos");
 
         assertThat(result.rows()).extracting(Row::system).containsExactly("nemcon-embedded", "atomikos");
     }
 
     @Test
-    void undoModeMovesMoneyBesideLocalCommits() throws Exception {
+    void undoModeIsComparedWithLocalCommits() throws Exception {
         BenchResult result = runShort("undo", "--db", "mariadb", "--rows", "hot");
 
         assertThat(result.rows()).extracting(Row::workload).containsOnly("undo-mariadb-hot");
@@ -81,7 +81,7 @@ class BenchShortIT extends ShortBench {
     }
 
     @Test
-    void whatAKilledAppLeftInDoubtIsResolvedAsItWasDecided() throws Exception {
+    void inDoubtBranchesOfKilledAppAreResolvedAsDecided() throws Exception {
         BenchResult result = runShort("recovery");
 
         assertThat(result.recoveries()).extracting(RecoveryRow::branches).containsExactly(1, 20);
@@ -110,7 +110,7 @@ class BenchShortIT extends ShortBench {
         "recovery --branches 1;7, even numbers",
         "failover --kills 0, at least 1",
     })
-    void whatMakesNoSenseIsWrongUsageAndStartsNothing(String command, String said) {
+    void invalidOptionsAreUsageErrorsAndStartNothing(String command, String said) {
         assertThat(run(command.replace(';', ',').split(" ", -1))).isEqualTo(2);
         assertThat(bench.err()).contains(said);
         assertThat(folder.toFile().list()).isEmpty();

@@ -21,7 +21,7 @@ class CoordinationShortIT extends ShortBench {
         "locks, lock-uncontended;lock-handover;lock-session-closed;lock-holder-killed",
         "registry, registry-register;registry-read;registry-watch"
     })
-    void everySystemThatIsHereHandsOutLocksAndKnowsServices(String command, String workloads) throws Exception {
+    void lockAndRegistryBenchmarksMeasureEveryInstalledSystem(String command, String workloads) throws Exception {
         BenchResult result = runShort(command);
 
         for (CoordinationSystem system : CoordinationSystem.values()) {

@@ -21,7 +21,7 @@ class LocalBenchmarkIT {
     }
 
     @Test
-    void noThreadsAreWrongUsage() {
+    void zeroThreadsIsUsageError() {
         assertThat(bench.run("local", "--threads=0")).isEqualTo(2);
         assertThat(bench.err()).contains("at least 1");
     }

@@ -21,7 +21,7 @@ class MetricsBenchmarkIT {
     }
 
     @Test
-    void aRateOfNothingIsWrongUsage() {
+    void zeroRateIsUsageError() {
         assertThat(bench.run("metrics", "--rate=0")).isEqualTo(2);
         assertThat(bench.err()).contains("at least 1");
     }

@@ -21,7 +21,7 @@ class OutboxBenchmarkIT {
     }
 
     @Test
-    void noThreadsAreWrongUsage() {
+    void zeroThreadsIsUsageError() {
         assertThat(bench.run("outbox", "--threads=0")).isEqualTo(2);
         assertThat(bench.err()).contains("--threads takes 1 to 128");
     }

@@ -16,7 +16,7 @@ class WatchesBenchmarkIT {
     @ParameterizedTest
     @ValueSource(strings = {"nemcon", "zookeeper"})
     @Tag("release")
-    void aSmallSiteLosesNothingInARollingRestart(String system) {
+    void watchingInstancesLoseNothingInRollingRestart(String system) {
         int exitCode = bench.run("watches", "--instances=200", "--systems=" + system);
 
         assertThat(exitCode).as(bench.out() + bench.err()).isZero();
@@ -27,7 +27,7 @@ class WatchesBenchmarkIT {
     }
 
     @Test
-    void aSiteWithoutInstancesIsWrongUsage() {
+    void zeroInstancesIsUsageError() {
         assertThat(bench.run("watches", "--instances=0")).isEqualTo(2);
         assertThat(bench.err()).contains("--instances must be between");
     }

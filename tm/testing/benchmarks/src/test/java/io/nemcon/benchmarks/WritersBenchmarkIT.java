@@ -21,7 +21,7 @@ class WritersBenchmarkIT {
     }
 
     @Test
-    void noTurnsAreWrongUsage() {
+    void zeroTurnsIsUsageError() {
         assertThat(bench.run("undo", "writers", "--turns=0")).isEqualTo(2);
         assertThat(bench.err()).contains("--turns 1 to");
     }

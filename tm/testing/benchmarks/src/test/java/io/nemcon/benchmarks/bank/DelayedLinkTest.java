@@ -31,7 +31,7 @@ class DelayedLinkTest {
     }
 
     @Test
-    void whenOneSideGoesTheOtherIsTold() throws IOException {
+    void closeByServerReachesClient() throws IOException {
         try (ServerSocket echo = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 DelayedLink proxy = DelayedLink.start(echo.getLocalPort(), DELAY);
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {

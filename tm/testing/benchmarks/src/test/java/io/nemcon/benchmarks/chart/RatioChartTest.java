@@ -12,7 +12,7 @@ import org.xml.sax.InputSource;
 
 class RatioChartTest {
     @Test
-    void aLossIsAsLongAsTheSameGainAndPointsTheOtherWay() throws Exception {
+    void barOfLossMirrorsBarOfEqualGain() throws Exception {
         List<RatioChart.Bar> bars =
                 List.of(new RatioChart.Bar("", 2, 1, 4, ""), new RatioChart.Bar("", 0.5, 0.4, 1, ""));
         String svg = new RatioChart("A & <B>", "", List.of(new RatioChart.Group("", "", bars))).svg();

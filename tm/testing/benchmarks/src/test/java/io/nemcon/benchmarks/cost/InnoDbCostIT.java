@@ -113,7 +113,7 @@ class InnoDbCostIT {
     }
 
     @Test
-    void oneRead() throws Exception {
+    void readHasExpectedCost() throws Exception {
         Work read = source -> PlainSql.number(source, "SELECT balance FROM account WHERE id = 1");
 
         assertCommit(mySql, "", read, new Cost(4, 4, 0, 0));
@@ -123,14 +123,14 @@ class InnoDbCostIT {
 
     /** With a binary log, MariaDB's branch leaves a commit marker and is prepared even if it is the only one. */
     @Test
-    void oneDatabase() throws Exception {
+    void writeToOneDatabaseHasExpectedCost() throws Exception {
         assertCommit(mySql, "", InnoDbCostIT::write, new Cost(4, 4, 1, 0));
         assertCommit(mySql, MULTI_QUERIES, InnoDbCostIT::write, new Cost(4, 3, 1, 0));
         assertCommit(mariaDb, "", InnoDbCostIT::write, new Cost(6, 3, 2, 0));
     }
 
     @Test
-    void twoDatabases() throws Exception {
+    void writeToTwoDatabasesHasExpectedCost() throws Exception {
         try (NemconDataSource other = open(mariaDb)) {
             assertCommit(mySql, "", writeWith(other), new Cost(6, 6, 2, 1));
             assertCommit(mySql, MULTI_QUERIES, writeWith(other), new Cost(6, 4, 2, 1));
@@ -143,7 +143,7 @@ class InnoDbCostIT {
     /** Runs last, because the triggers stay. Of phase two, which runs in the background, only forced writes count. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void twoDatabasesWithMariaDbInUndoMode() throws Exception {
+    void writeToTwoDatabasesWithMariaDbInUndoModeHasExpectedCost() throws Exception {
         mariaDb.useUndoLog("account");
         try (NemconDataSource other = open(mySql)) {
             assertCommit(mariaDb, "", writeWith(other), new Cost(33, 3, 3, 1));
@@ -152,7 +152,7 @@ class InnoDbCostIT {
 
     /** Two statements set and restore the timeout that frees the markers if the agent's machine vanishes. */
     @Test
-    void thePurgeOfAThousandMarkers() throws Exception {
+    void purgeOfThousandCommitMarkersHasExpectedCost() throws Exception {
         assertPurge(mySql, "('%s-%s', 'C', 1)", new Cost(16, 16, 1, 0));
         assertPurge(mariaDb, "(X'%s%s', 1, 1, 1, FALSE)", new Cost(10, 10, 1, 0));
     }

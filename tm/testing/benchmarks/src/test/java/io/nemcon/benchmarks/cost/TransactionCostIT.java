@@ -254,7 +254,7 @@ class TransactionCostIT {
 
     /** The manual takes that system for the most that Nemcon could do. */
     @Test
-    void byHandPooledAsksAsMuchOfTheDatabasesAsNemcon() throws Exception {
+    void byHandPooledBaselineCostsDatabasesAsMuchAsNemcon() throws Exception {
         assertThat(trafficOf(SystemName.BY_HAND_POOLED))
                 .isEqualTo(trafficOf(SystemName.NEMCON_EMBEDDED))
                 .containsExactly(LAST_RESOURCE.traffic(), PREPARED.traffic());

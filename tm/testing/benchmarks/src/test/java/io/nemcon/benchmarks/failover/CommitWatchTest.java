@@ -9,7 +9,7 @@ class CommitWatchTest {
     private final CommitWatch watch = new CommitWatch();
 
     @Test
-    void aCommitThatTheKilledLeaderMayHaveDecidedIsNotTheNextOne() {
+    void commitThatKilledLeaderMayHaveDecidedDoesNotCountAsFirstAfterFailover() {
         watch.killing(100);
         watch.committed(90, 105);
         watch.gone(110);
@@ -24,7 +24,7 @@ class CommitWatchTest {
     }
 
     @Test
-    void aPauseThatStillLastsCountsAndTheNextKillBeginsAnew() {
+    void longestPauseIncludesOngoingPauseAndResetsAtNextKill() {
         watch.killing(100);
         watch.gone(110);
         watch.committed(111, 120);

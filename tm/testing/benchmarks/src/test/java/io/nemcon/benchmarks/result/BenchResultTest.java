@@ -48,7 +48,7 @@ class BenchResultTest {
     }
 
     @Test
-    void ratiosAreToTheFastestPeerAndToTheWorkByHandAndNemconIsNoPeer() {
+    void ratiosCompareWithFastestOtherProductAndWithByHandBaseline() {
         BenchResult result = of(
                 transactions("nemcon-embedded", 300),
                 transactions("nemcon-3nodes", 500),
@@ -99,7 +99,7 @@ class BenchResultTest {
     }
 
     @Test
-    void theTableSaysInWordsWhatWasDone() {
+    void terminalOutputDescribesWorkloadAndMemory() {
         BenchResult locks = BenchResult.ofRounds(
                 List.of(locks("zookeeper", 400), locks("etcd", 200)),
                 List.of(new MemoryRow("locks", 100_000, "zookeeper", 64.25)),
@@ -117,7 +117,7 @@ class BenchResultTest {
     }
 
     @Test
-    void aFileThatIsNoResultIsNamed() throws IOException {
+    void readingInvalidResultFileFailsWithItsName() throws IOException {
         Path file = Files.writeString(folder.resolve("notes.txt"), "to do");
 
         assertThatThrownBy(() -> BenchResult.read(file))

@@ -37,7 +37,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void thePageKeepsItsWordsAndGetsTheFiguresAndAChart() throws IOException {
+    void reportWritesFiguresAndChartAndKeepsSurroundingText() throws IOException {
         Path page = docs.resolve("performance.md");
         Files.writeString(page, "Before\n" + PerformancePage.BEGIN + "\nold\n" + PerformancePage.END + "\nAfter\n");
 
@@ -105,7 +105,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void transfersHaveTheirSlowestTooAndKilledLeadersATable() throws IOException {
+    void reportIncludes99thPercentileAndFailoverTable() throws IOException {
         Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
         Row transfers = new Row("pg", "narayana", 8, Map.of(Figure.tps, 1_000.0, Figure.p99Ms, 12.3));
         FailoverRow kills = FailoverRow.of(
@@ -124,7 +124,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void figuresOfLocksHaveAPlaceOfTheirOwnAndLeaveTheOthersAsTheyAre() throws IOException {
+    void lockFiguresAreWrittenToTheirOwnSectionOnly() throws IOException {
         BenchResult locks = BenchResult.ofRounds(
                 List.of(new Row(
                         "lock-handover",
@@ -156,7 +156,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void aPageIsLeftAloneIfItHasNoMarkersOrThereIsNothingForIt() throws IOException {
+    void pageIsUnchangedWithoutMarkersOrFigures() throws IOException {
         Path page = Files.writeString(docs.resolve("performance.md"), "Before\n");
         BenchResult crashes =
                 BenchResult.ofCrashes(List.of(new CrashRow("atomikos", "log kept", 1, 5L, 0, 0, "default")), MACHINE);

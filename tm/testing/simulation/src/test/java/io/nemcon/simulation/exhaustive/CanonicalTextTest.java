@@ -65,7 +65,7 @@ class CanonicalTextTest {
     }
 
     @Test
-    void everyExcludedFieldExists() throws ClassNotFoundException {
+    void everyFieldExcludedFromCanonicalTextExists() throws ClassNotFoundException {
         Class<?> transaction = Class.forName("io.nemcon.core.ledger.Transactions$Transaction");
         Class<?> locks = Class.forName("io.nemcon.core.ledger.LockTable");
         Class<?> claim = Class.forName("io.nemcon.core.ledger.LedgerClaim");

@@ -80,13 +80,13 @@ class LossTest {
     }
 
     @Test
-    void aLossWithoutAnIncidentFails() {
+    void dataLossWithoutIncidentIsAnomaly() {
         assertThat(kinds(Loss.repaired(LOSS_MS, false, A_WITHOUT), COMMITTED, 1, A_WITH, B_WITH))
                 .containsExactly(Kind.LOSS_NOT_REPORTED);
     }
 
     @Test
-    void newWorkBeforeAnOperatorActsFails() {
+    void commitAfterDataLossBeforeOperatorActsIsAnomaly() {
         assertThat(kinds(Loss.repaired(LOSS_MS, true, A_WITH), COMMITTED, LOSS_MS + 1, A_WITH, B_WITH))
                 .containsExactly(Kind.WORK_AFTER_LOSS);
     }
