@@ -143,8 +143,11 @@ class UndoPageIT {
 
     @Test
     void itsAgentIsConfiguredWithoutAFault() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("agent.properties"), blocks("properties").get(0));
+        String keys = blocks("properties").stream()
+                .filter(block -> block.startsWith("resource."))
+                .findFirst()
+                .orElseThrow();
+        Path file = Files.writeString(folder.resolve("agent.properties"), keys);
         run("./nemcon agent --check-config --config " + file);
     }
 }
