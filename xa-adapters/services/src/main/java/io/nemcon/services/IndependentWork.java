@@ -166,6 +166,16 @@ public final class IndependentWork {
             beforeUndeclaredCall(service, NOT_PROPAGATED);
         }
 
+        /**
+         * Checks an email before it is sent.
+         *
+         * @param sender names the sender in the risk, without spaces and commas
+         * @throws RiskRefusedException if it must not be sent. The transaction can then only roll back
+         */
+        public void beforeMail(String sender) {
+            beforeUndeclaredCall(sender, "to send an email, which no rollback takes back");
+        }
+
         /** Whether work that commits independently would be a risk now. */
         public boolean isInTransaction() {
             return atRisk() != null;

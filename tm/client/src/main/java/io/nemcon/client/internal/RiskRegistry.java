@@ -76,6 +76,11 @@ public final class RiskRegistry implements Risks {
         return policy == RiskPolicy.REFUSE && statusOf(kind, subject) == Status.REFUSED;
     }
 
+    /** Whether the configuration accepts this risk. */
+    public boolean accepts(RiskKind kind, String subject) {
+        return accepted.contains(kind, subject);
+    }
+
     /** Whether a check for this risk can still change anything. Cheap, so that it can guard an expensive check. */
     public boolean isWorthChecking(RiskKind kind, String subject) {
         Risk known = risks.get(new Key(kind, subject));
@@ -212,7 +217,7 @@ public final class RiskRegistry implements Risks {
         if (accepted.contains(kind, subject)) {
             return Status.ACCEPTED;
         }
-        if (policy == RiskPolicy.WARN) {
+        if (policy == RiskPolicy.WARN || kind.isOnlyReported()) {
             return Status.OPEN;
         }
         return ledgerInMemory && kind.needsCrash() ? Status.ACCEPTED : Status.REFUSED;

@@ -20,6 +20,15 @@ public final class WriteChecks {
         void beforeWrite() throws SQLException;
     }
 
+    /** Is told, on the writing thread, what has become of a statement that may change rows. It must not throw. */
+    public interface Results {
+        /** The statement has run, and may have changed a row. */
+        void onWritten(String resource, boolean autoCommit);
+
+        /** A statement in auto-commit mode has failed. */
+        void onAutoCommitFailed(String resource, SQLException failure);
+    }
+
     /** Ends what {@link #suspect} began. The same thread closes it. */
     public interface Scope extends AutoCloseable {
         @Override
@@ -35,6 +44,7 @@ public final class WriteChecks {
 
     private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
     private final List<InTransaction> checksInTransaction = new CopyOnWriteArrayList<>();
+    private final List<Results> results = new CopyOnWriteArrayList<>();
 
     WriteChecks(RiskRegistry risks) {
         this.risks = risks;
@@ -61,6 +71,25 @@ public final class WriteChecks {
     /** Adds a check of writes in transactions that this process has begun. */
     public void addInTransaction(InTransaction check) {
         checksInTransaction.add(check);
+    }
+
+    /** Adds a listener for the results of writes. */
+    public void addResults(Results listener) {
+        results.add(listener);
+    }
+
+    /** Called after a write, with what the driver has returned. An update count of zero is no write. */
+    public void afterWrite(String resource, boolean autoCommit, @Nullable Object result) {
+        if (!(result instanceof Number rows && rows.longValue() == 0)) {
+            for (Results listener : results) {
+                listener.onWritten(resource, autoCommit);
+            }
+        }
+    }
+
+    /** Called after a write in auto-commit mode has failed. */
+    public void afterFailedAutoCommit(String resource, SQLException failure) {
+        results.forEach(listener -> listener.onAutoCommitFailed(resource, failure));
     }
 
     /** Called before a write in a transaction that this process has begun. Cheap. */

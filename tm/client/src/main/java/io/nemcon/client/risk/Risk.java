@@ -11,7 +11,10 @@ import java.util.Locale;
 public record Risk(RiskKind kind, String subject, String detail, Status status) {
     /** What the client does about a risk. */
     public enum Status {
-        /** The application goes on with it, because the policy is {@link RiskPolicy#WARN}. */
+        /**
+         * The application goes on with it, because the policy is {@link RiskPolicy#WARN}, or its kind is {@linkplain
+         * RiskKind#isOnlyReported only reported}.
+         */
         OPEN,
         /** What it concerns is stopped, because the policy is {@link RiskPolicy#REFUSE}. */
         REFUSED,

@@ -55,6 +55,18 @@ public enum RiskKind {
             "A `@Transactional` method has written and then ends with a checked exception, for which Spring "
                     + "commits the half that was done.",
             "Name the exception in `rollbackFor`, or in `noRollbackFor` if the commit is intended."),
+    /** {@code independent-write} */
+    INDEPENDENT_WRITE(
+            "A method with the propagation `REQUIRES_NEW` or `NOT_SUPPORTED` writes while its caller's transaction "
+                    + "is suspended, so that the write survives the caller's rollback.",
+            "Let the method join the transaction. If the write is meant to survive, as that of an audit log is, "
+                    + "accept the risk for the method's name."),
+    /** {@code partial-commit} */
+    PARTIAL_COMMIT(
+            "A web request, or a transaction with its callbacks, has committed a part of its work and has then "
+                    + "failed, so that the rest is missing.",
+            "Repair the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
+                    + "commit through the outbox."),
     // Work outside the transaction
 
     /** {@code work-on-other-thread} */
@@ -68,6 +80,12 @@ public enum RiskKind {
                     + "that the write survives a rollback.",
             "Take connections and sessions after the transaction has begun, and from data sources that Nemcon "
                     + "manages."),
+    /** {@code unmanaged-connection} */
+    UNMANAGED_CONNECTION(
+            "A class of the application uses `DriverManager`, or a data source that is no bean, so that its writes "
+                    + "commit by themselves and survive a rollback.",
+            "Declare the data source as a bean, and inject it. If the class only reads, accept the risk for its "
+                    + "name."),
     /** {@code foreign-transaction} */
     FOREIGN_TRANSACTION(
             "The thread's transaction belongs to another transaction manager, such as an application server's, so"
@@ -77,7 +95,8 @@ public enum RiskKind {
     LIBRARY_COMMIT(
             "Code has called `commit()` on a connection of a transaction and has ignored the refusal, so that"
                     + " it does not know that its work commits later.",
-            "Let that code join the transaction, or call it from a method with the propagation " + "`NOT_SUPPORTED`."),
+            "Let that code join the transaction, or call it before or after the transaction. In a method with the "
+                    + "propagation `NOT_SUPPORTED`, its writes are the risk `independent-write`."),
     /** {@code unguarded-write} */
     UNGUARDED_WRITE(
             "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
@@ -281,6 +300,14 @@ public enum RiskKind {
     /** What to do about it. */
     public String remedy() {
         return remedy;
+    }
+
+    /**
+     * Whether this risk is reported under every policy, and never refused. It shows only when a part of the work has
+     * committed, and to stop later work would leave more such parts.
+     */
+    public boolean isOnlyReported() {
+        return this == PARTIAL_COMMIT;
     }
 
     /** Whether data goes wrong only after a crash, failover or restore. A ledger in memory accepts these risks. */

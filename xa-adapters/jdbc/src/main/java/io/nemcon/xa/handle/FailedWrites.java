@@ -24,10 +24,15 @@ final class FailedWrites {
 
     private volatile @Nullable Failure last;
 
+    static boolean isDuplicateKey(SQLException error) {
+        String state = error.getSQLState();
+        return UNIQUE_VIOLATION.equals(state)
+                || (INTEGRITY_VIOLATION.equals(state) && DUPLICATE_KEY.contains(error.getErrorCode()));
+    }
+
     void onFailure(String sql, SQLException error) {
         String state = error.getSQLState();
-        boolean duplicate = UNIQUE_VIOLATION.equals(state)
-                || (INTEGRITY_VIOLATION.equals(state) && DUPLICATE_KEY.contains(error.getErrorCode()));
+        boolean duplicate = isDuplicateKey(error);
         Failure earlier = last;
         if (!duplicate && (earlier == null || !earlier.rejectsRow())) {
             last = new Failure(sql, state, error.getErrorCode());

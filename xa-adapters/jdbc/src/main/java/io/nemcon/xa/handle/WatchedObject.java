@@ -1,5 +1,7 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.WriteChecks;
 import io.nemcon.xa.handle.WatchedConnections.Check;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -70,6 +72,7 @@ final class WatchedObject implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] args) throws Throwable {
         Object first = args == null ? null : args[0];
+        boolean writes = false;
         switch (method.getName()) {
             case "equals" -> {
                 return proxy == first
@@ -79,6 +82,7 @@ final class WatchedObject implements InvocationHandler {
             case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
                 boolean changesRows = first instanceof String sql ? note(sql) : preparedChange;
                 checkIf(changesRows);
+                writes = changesRows;
                 if (!changesRows) {
                     checkLocks(first instanceof String sql ? LockUse.of(sql) : preparedLocks);
                 }
@@ -87,6 +91,7 @@ final class WatchedObject implements InvocationHandler {
             case "clearBatch" -> batchedChange = false;
             case "executeBatch", "executeLargeBatch" -> {
                 checkIf(batchedChange);
+                writes = batchedChange;
                 batchedChange = false;
             }
             case "insertRow", "updateRow", "deleteRow" -> check.beforeWrite();
@@ -95,7 +100,7 @@ final class WatchedObject implements InvocationHandler {
             }
             default -> {}
         }
-        Object result = forward(method, args);
+        Object result = writes ? forwardWrite(method, args) : forward(method, args);
         if (definition != null && method.getName().startsWith("execute")) {
             check.schemaChanges().accept(definition);
         }
@@ -132,6 +137,23 @@ final class WatchedObject implements InvocationHandler {
             return target;
         }
         return forward(method, args);
+    }
+
+    private @Nullable Object forwardWrite(Method method, Object @Nullable [] args) throws Throwable {
+        if (session.begunBySql || !((Connection) session.target).getAutoCommit()) {
+            return forward(method, args);
+        }
+        WriteChecks writes = RiskRegistry.of(check.enlister().risks()).writes();
+        try {
+            Object result = forward(method, args);
+            writes.afterWrite(check.resource(), true, result);
+            return result;
+        } catch (SQLException failed) {
+            if (!FailedWrites.isDuplicateKey(failed)) {
+                writes.afterFailedAutoCommit(check.resource(), failed);
+            }
+            throw failed;
+        }
     }
 
     private @Nullable Object forward(Method method, Object @Nullable [] args) throws Throwable {

@@ -93,6 +93,10 @@ final class DataSourceEnlister {
         return watched;
     }
 
+    boolean hasSeen(DataSource source) {
+        return known.containsKey(source) || known.containsValue(source);
+    }
+
     /** Whether the application has set {@code enlist=false} for it, or for the data source that it wraps. */
     boolean isExcluded(DataSource source) {
         return excluded.contains(source)

@@ -4,12 +4,17 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.spring.boot.NemconProperties.OwnManagers;
+import io.nemcon.spring.boot.code.ApplicationPackages;
+import io.nemcon.spring.boot.code.CodeRisks;
 import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
 import io.nemcon.spring.boot.risk.CheckedExceptions;
+import io.nemcon.spring.boot.risk.FailedRequests;
+import io.nemcon.spring.boot.risk.IndependentWrites;
 import io.nemcon.spring.boot.risk.KafkaProducers;
+import io.nemcon.spring.boot.risk.PartialCommits;
 import io.nemcon.spring.boot.risk.RabbitTemplates;
 import io.nemcon.spring.boot.risk.TransactionalMethods;
 import io.nemcon.spring.boot.routing.Routers;
@@ -34,12 +39,15 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.transaction.TransactionManager;
@@ -142,8 +150,33 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    static CheckedExceptions nemconCheckedExceptions(ObjectProvider<TransactionalMethods> methods) {
-        return new CheckedExceptions(methods);
+    static CheckedExceptions nemconCheckedExceptions(
+            ObjectProvider<TransactionalMethods> methods, ObjectProvider<PartialCommits> parts) {
+        return new CheckedExceptions(methods, parts);
+    }
+
+    @Bean
+    static ApplicationPackages nemconApplicationPackages(ConfigurableListableBeanFactory beans) {
+        return ApplicationPackages.of(beans);
+    }
+
+    @Bean
+    IndependentWrites nemconIndependentWrites(Nemcon nemcon, ApplicationPackages application) {
+        return new IndependentWrites(nemcon, application);
+    }
+
+    @Bean
+    PartialCommits nemconPartialCommits(Nemcon nemcon, ApplicationPackages application, IndependentWrites independent) {
+        return new PartialCommits(nemcon, application, independent);
+    }
+
+    @Bean
+    CodeRisks nemconCodeRisks(
+            Nemcon nemcon,
+            ApplicationPackages application,
+            ConfigurableListableBeanFactory beans,
+            OwnDataSources dataSources) {
+        return new CodeRisks(nemcon, application, beans, dataSources::isKnown);
     }
 
     @Bean
@@ -281,6 +314,20 @@ public class NemconAutoConfiguration {
         @Bean
         static EnlistedPoolMetadata nemconPoolMetadata() {
             return new EnlistedPoolMetadata();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.web.method.HandlerMethod")
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class Requests {
+
+        /** Comes last, because the filters before it keep sessions and the like. */
+        @Bean
+        FilterRegistrationBean<FailedRequests> nemconFailedRequests(PartialCommits commits) {
+            FilterRegistrationBean<FailedRequests> filter = new FilterRegistrationBean<>(new FailedRequests(commits));
+            filter.setOrder(Ordered.LOWEST_PRECEDENCE);
+            return filter;
         }
     }
 

@@ -29,6 +29,8 @@ class RisksPageTest {
     private static final Pattern ENTRY = Pattern.compile("(?m)^    (?:// (.+)|([A-Z_]+)\\()");
 
     private static final Pattern USE = Pattern.compile("RiskKind\\.([A-Z_]{2,})\\b");
+    private static final String ONLY_REPORTED =
+            " **This risk is only reported, also with `refuse`,** because it shows when the first part has committed.";
     private static final int LINE_LENGTH_MAX = 120;
 
     @Test
@@ -41,7 +43,8 @@ class RisksPageTest {
             } else {
                 RiskKind kind = RiskKind.valueOf(entry.group(2));
                 list.append("\n### ").append(kind.id()).append("\n\n");
-                list.append(wrapped(kind.consequence() + " **Remedy:** " + kind.remedy()));
+                list.append(wrapped(kind.consequence() + (kind.isOnlyReported() ? ONLY_REPORTED : "") + " **Remedy:** "
+                        + kind.remedy()));
             }
         }
         String page = Files.readString(PAGE)

@@ -22,8 +22,10 @@ import org.springframework.util.ClassUtils;
  */
 public final class CheckedExceptions implements BeanPostProcessor, PriorityOrdered {
     private final ObjectProvider<TransactionalMethods> methods;
+    private final ObjectProvider<PartialCommits> parts;
 
-    public CheckedExceptions(ObjectProvider<TransactionalMethods> methods) {
+    public CheckedExceptions(ObjectProvider<TransactionalMethods> methods, ObjectProvider<PartialCommits> parts) {
+        this.parts = parts;
         this.methods = methods;
     }
 
@@ -80,6 +82,7 @@ public final class CheckedExceptions implements BeanPostProcessor, PriorityOrder
             if (declared.rollbackOn(thrown)) {
                 return true;
             }
+            parts.ifUnique(commits -> commits.onCommitDespite(thrown));
             TransactionalMethods watching =
                     isChosenByDefault(thrown) && endsTransaction() ? methods.getIfUnique() : null;
             return watching != null

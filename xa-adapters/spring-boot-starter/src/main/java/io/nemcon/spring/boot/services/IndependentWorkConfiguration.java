@@ -5,8 +5,13 @@ import io.nemcon.services.CalledServices;
 import io.nemcon.services.IndependentWork;
 import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
+import io.nemcon.spring.boot.code.ApplicationPackages;
+import io.nemcon.spring.boot.code.BeanFields;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -15,6 +20,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.grpc.client.GlobalClientInterceptor;
+import org.springframework.web.client.RestOperations;
 
 /**
  * Applies {@link IndependentWork} to the clients and executors of every application, whatever its settings for
@@ -54,6 +60,26 @@ class IndependentWorkConfiguration {
         @Bean
         static RestClientCheck nemconRestClientCheck(DeferredChecks checks) {
             return new RestClientCheck(checks);
+        }
+
+        /** A template in a field can be watched like a bean, because it is mutable. */
+        @Bean
+        SmartInitializingSingleton nemconRestTemplatesInFields(
+                RestClientCheck check,
+                ObjectProvider<ApplicationPackages> application,
+                ConfigurableListableBeanFactory beans) {
+            return () -> application.ifAvailable(packages ->
+                    BeanFields.of(beans, packages, RestOperations.class).forEach(field -> check.addTo(field.value())));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = MailSenders.TYPE)
+    static class Mail {
+
+        @Bean
+        static MailSenders nemconMailSenders(DeferredChecks checks) {
+            return new MailSenders(checks);
         }
     }
 

@@ -6,6 +6,8 @@ import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.jpa.SharedConnections;
+import io.nemcon.spring.boot.risk.IndependentWrites;
+import io.nemcon.spring.boot.risk.PartialCommits;
 import io.nemcon.spring.boot.risk.TransactionalMethods;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
@@ -40,6 +42,8 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient Routers routers;
     private final transient SharedConnections connections;
     private final transient @Nullable TransactionalMethods methods;
+    private final transient @Nullable IndependentWrites independent;
+    private final transient @Nullable PartialCommits parts;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
@@ -50,6 +54,8 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
         this.methods = beans.getBeanProvider(TransactionalMethods.class).getIfAvailable();
+        this.independent = beans.getBeanProvider(IndependentWrites.class).getIfAvailable();
+        this.parts = beans.getBeanProvider(PartialCommits.class).getIfAvailable();
         setAllowCustomIsolationLevels(true);
     }
 
@@ -76,11 +82,17 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             own.onWatched();
             methods.onOutermostBegin();
         }
+        if (parts != null && !definition.isReadOnly()) {
+            parts.onBegin(transaction, definition);
+        }
     }
 
     /** Routers may go by the read-only mode, so they are asked when Spring has set that. */
     @Override
     protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
+        if (independent != null) {
+            independent.onMethodBegins(definition);
+        }
         super.prepareSynchronization(status, definition);
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
@@ -186,6 +198,9 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             }
             throw failures.translate(rolledBack);
         }
+        if (parts != null && committed != null && status.isNewSynchronization()) {
+            parts.beforeCallbacks(committed);
+        }
     }
 
     @Override
@@ -202,6 +217,9 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             if (methods != null && transaction instanceof NestableTransaction own && own.isWatched()) {
                 methods.onOutermostEnd();
             }
+            if (parts != null) {
+                parts.afterCallbacks(transaction);
+            }
             routers.afterCallbacks(transaction);
             super.doCleanupAfterCompletion(transaction);
         }
@@ -212,7 +230,19 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         if (transaction instanceof NestableTransaction own) {
             own.onSuspendAnother();
         }
-        return super.doSuspend(transaction);
+        Object suspended = super.doSuspend(transaction);
+        if (independent != null && suspended instanceof Transaction caller) {
+            independent.onSuspend(caller);
+        }
+        return suspended;
+    }
+
+    @Override
+    protected void doResume(@Nullable Object transaction, Object suspended) {
+        if (independent != null) {
+            independent.onResume(suspended);
+        }
+        super.doResume(transaction, suspended);
     }
 
     // ---- overridden only so that the adapters may call them
@@ -230,11 +260,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     @Override
     protected void doBegin(Object transaction, TransactionDefinition definition) {
         super.doBegin(transaction, definition);
-    }
-
-    @Override
-    protected void doResume(@Nullable Object transaction, Object suspended) {
-        super.doResume(transaction, suspended);
     }
 
     @Override

@@ -1,0 +1,212 @@
+package io.nemcon.spring.boot.code;
+
+import io.nemcon.spring.boot.code.ClassFile.Code;
+import io.nemcon.spring.boot.code.ClassFile.Member;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The class files of the application, and the calls between their methods. A folder or archive with tests is left out,
+ * because tests look at databases from outside on purpose. Used by one thread during the start.
+ */
+final class ApplicationCode {
+    /** Limit of the class files that are read. */
+    static final int CLASSES_MAX = 20_000;
+
+    /** Limit of the methods that one search through the calls visits. */
+    private static final int VISITS_MAX = 500;
+
+    private static final List<String> TEST_LIBRARIES = List.of(
+            "org.junit.",
+            "org.testng.",
+            "org.spockframework.",
+            "org.assertj.",
+            "org.hamcrest.",
+            "org.mockito.",
+            "org.testcontainers.",
+            "org.springframework.test.",
+            "org.springframework.boot.test.");
+
+    private final Map<String, ClassFile> classes = new TreeMap<>();
+    private final Map<Member, Code> methods = new HashMap<>();
+    private final Map<Member, List<Code>> callers = new HashMap<>();
+    private final @Nullable ClassLoader loader;
+    private final Set<Class<?>> beanTypes;
+
+    /** @param unread gets the name of each package or class that could not be read, and the reason */
+    ApplicationCode(
+            ApplicationPackages application, ConfigurableListableBeanFactory beans, BiConsumer<String, String> unread) {
+        this.loader = beans.getBeanClassLoader();
+        this.beanTypes = Stream.of(beans.getBeanDefinitionNames())
+                .map(name -> beans.getType(name, false))
+                .filter(Objects::nonNull)
+                .map(ClassUtils::getUserClass)
+                .collect(Collectors.toSet());
+        for (String prefix : application.prefixes()) {
+            String name = prefix.substring(0, prefix.length() - 1);
+            try {
+                read(name, application, unread);
+            } catch (IOException failed) {
+                unread.accept(name, String.valueOf(failed.getMessage()));
+            }
+        }
+        classes.values().forEach(type -> type.methods().forEach(code -> methods.put(code.method(), code)));
+        for (Code code : methods.values()) {
+            calledBy(code.uses()).forEach(called -> callers.computeIfAbsent(called.method(), any -> new ArrayList<>(1))
+                    .add(code));
+        }
+    }
+
+    private void read(String name, ApplicationPackages application, BiConsumer<String, String> unread)
+            throws IOException {
+        String folder = name.replace('.', '/') + "/";
+        Resource[] files =
+                new PathMatchingResourcePatternResolver(loader).getResources("classpath*:" + folder + "**/*.class");
+        if (files.length == 0) {
+            throw new IOException("the package has no class files");
+        }
+        if (classes.size() + files.length > CLASSES_MAX) {
+            throw new IOException("the application has more than " + CLASSES_MAX + " class files");
+        }
+        Map<String, List<ClassFile>> byRoot = new LinkedHashMap<>();
+        for (Resource file : files) {
+            try {
+                String url = file.getURL().toString();
+                byRoot.computeIfAbsent(url.substring(0, url.lastIndexOf(folder) + 1), root -> new ArrayList<>())
+                        .add(ClassFile.parse(file.getContentAsByteArray()));
+            } catch (IOException failed) {
+                unread.accept(name, file.getFilename() + " could not be read: " + failed.getMessage());
+            }
+        }
+        byRoot.forEach((root, found) -> {
+            if (found.stream().noneMatch(type -> type.uses(TEST_LIBRARIES))) {
+                found.stream()
+                        .filter(type -> application.contain(type.name()))
+                        .forEach(type -> classes.putIfAbsent(type.name(), type));
+            }
+        });
+    }
+
+    Collection<ClassFile> classes() {
+        return classes.values();
+    }
+
+    boolean contains(String name) {
+        return classes.containsKey(name);
+    }
+
+    ClassFile classOf(Code code) {
+        return Objects.requireNonNull(classes.get(code.method().owner()));
+    }
+
+    /** Returns the application's classes that are beans. */
+    Stream<Class<?>> beanTypes() {
+        return beanTypes.stream().filter(type -> classes.containsKey(type.getName()));
+    }
+
+    /** Whether the class is a component that this context does not have, such as one of another profile. */
+    boolean isInactive(String name) {
+        return load(name)
+                .filter(type -> AnnotatedElementUtils.hasAnnotation(type, Component.class))
+                .filter(type -> beanTypes.stream().noneMatch(type::isAssignableFrom))
+                .isPresent();
+    }
+
+    List<Code> callersOf(Code code) {
+        return callers.getOrDefault(code.method(), List.of());
+    }
+
+    /** Returns the application's methods among these. A method of an interface has no code. */
+    Stream<Code> calledBy(Collection<Member> uses) {
+        return uses.stream().map(this::resolve).flatMap(Optional::stream);
+    }
+
+    private Optional<Code> resolve(Member use) {
+        for (ClassFile type = classes.get(use.owner()); type != null; type = classes.get(type.superclass())) {
+            Code code = methods.get(new Member(type.name(), use.name(), use.descriptor()));
+            if (code != null) {
+                return Optional.of(code);
+            }
+        }
+        return Optional.empty();
+    }
+
+    Optional<Code> codeOf(Method method) {
+        return resolve(new Member(method.getDeclaringClass().getName(), method.getName(), descriptorOf(method)));
+    }
+
+    /** Returns the first method and those that can be reached from it, the nearest first. */
+    static Collection<Code> reachable(Code first, Function<Code, Stream<Code>> next) {
+        Map<Member, Code> seen = new LinkedHashMap<>();
+        Deque<Code> waiting = new ArrayDeque<>(List.of(first));
+        while (!waiting.isEmpty() && seen.size() < VISITS_MAX) {
+            Code code = waiting.remove();
+            if (seen.putIfAbsent(code.method(), code) == null) {
+                next.apply(code).forEach(waiting::add);
+            }
+        }
+        return seen.values();
+    }
+
+    /** Returns the method with its annotations; empty for a constructor, or if its class cannot be loaded. */
+    Optional<Method> reflect(Member member) {
+        try {
+            return load(member.owner()).stream()
+                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .filter(method -> method.getName().equals(member.name())
+                            && descriptorOf(method).equals(member.descriptor()))
+                    .findFirst();
+        } catch (LinkageError absentType) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isBeanMethod(Code method) {
+        return reflect(method.method())
+                .filter(declared -> AnnotatedElementUtils.hasAnnotation(declared, Bean.class))
+                .isPresent();
+    }
+
+    boolean isSubtype(String name, Class<?> supertype) {
+        return load(name).filter(supertype::isAssignableFrom).isPresent();
+    }
+
+    /** Does not initialize the class. One that cannot be loaded cannot run either. */
+    private Optional<Class<?>> load(String name) {
+        try {
+            return Optional.of(ClassUtils.forName(name, loader));
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static String descriptorOf(Method method) {
+        return MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                .toMethodDescriptorString();
+    }
+}

@@ -1,0 +1,164 @@
+package io.nemcon.spring.boot.risk;
+
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.risk.RiskKind;
+import io.nemcon.spring.boot.code.ApplicationPackages;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.TransactionDefinition;
+
+/**
+ * Reports {@link Work} of the application that has committed in part. Outside of a web request, each transaction with
+ * its callbacks is one piece of work. Nothing here refuses or throws. Thread-safe.
+ */
+public final class PartialCommits {
+    private final RiskRegistry risks;
+    private final TransactionManager transactions;
+    private final ApplicationPackages application;
+    private final Callers callers;
+    private final IndependentWrites independent;
+
+    @SuppressWarnings("ThreadLocalUsage") // Each application context has a client of its own.
+    private final ThreadLocal<@Nullable Work> ofThread = new ThreadLocal<>();
+
+    /** Begins to watch the writes of this client. */
+    public PartialCommits(Nemcon nemcon, ApplicationPackages application, IndependentWrites independent) {
+        this.risks = RiskRegistry.of(nemcon.risks());
+        this.transactions = nemcon.transactionManager();
+        this.application = application;
+        this.callers = new Callers(application);
+        this.independent = independent;
+        if (application.areKnown()) {
+            risks.writes().addInTransaction(this::beforeWriteInTransaction);
+            risks.writes().addResults(new Results());
+        }
+    }
+
+    /** Begins the calling thread's work, unless it has some. */
+    void begin(Object owner, BooleanSupplier isHandlingFailure) {
+        if (application.areKnown() && ofThread.get() == null) {
+            ofThread.set(new Work(owner, isHandlingFailure));
+        }
+    }
+
+    /**
+     * Ends the calling thread's work, if this owner has begun it.
+     *
+     * @param handler null to name the method that has committed first
+     * @param causes the exception with which the work has ended, and its causes
+     */
+    @SuppressWarnings("ReferenceEquality") // The owner is an identity.
+    void end(Object owner, @Nullable String handler, List<Throwable> causes) {
+        Work work = ofThread.get();
+        if (work == null || work.owner != owner) {
+            return;
+        }
+        ofThread.remove();
+        String partial = work.describeIfPartial(causes);
+        String subject = handler != null ? handler : work.firstMethod();
+        if (partial != null && subject != null) {
+            risks.report(RiskKind.PARTIAL_COMMIT, subject, "a call of " + subject + " " + partial);
+        }
+    }
+
+    /**
+     * Called when Spring has begun a transaction that may write. It is noted now, because JPA has sent nothing when a
+     * method fails.
+     *
+     * @param scope Spring's object for the transaction
+     */
+    public void onBegin(Object scope, TransactionDefinition definition) {
+        begin(scope, () -> false);
+        Work work = current();
+        Transaction transaction = Transactions.ofThread(transactions);
+        if (work == null || transaction == null) {
+            return;
+        }
+        String method = callers.ofTransaction(definition);
+        if (method != null) {
+            boolean meantToSurvive =
+                    definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                            && risks.accepts(RiskKind.INDEPENDENT_WRITE, method)
+                            && !work.isInCallback();
+            work.add(transaction, meantToSurvive ? null : method);
+        }
+    }
+
+    /** Called when Spring has committed a transaction, before it runs the callbacks. */
+    public void beforeCallbacks(Transaction committed) {
+        Work work = current();
+        Work.Part part = work == null ? null : work.partOf(committed);
+        if (work != null && part != null && part.method != null && part.hasWritten) {
+            CommitCallbacks.watch(work, application);
+        }
+    }
+
+    /** Called when the callbacks of a transaction of Spring have run. */
+    public void afterCallbacks(Object scope) {
+        end(scope, null, List.of());
+    }
+
+    /** Called when a method's rules say that its transaction commits despite this exception. */
+    void onCommitDespite(Throwable thrown) {
+        Work work = current();
+        if (work != null) {
+            work.onCommitDespite(thrown);
+        }
+    }
+
+    /** Work beside a suspended transaction is a library's, or is a risk of its own. */
+    private @Nullable Work current() {
+        Work work = ofThread.get();
+        return work == null || independent.isBesideTransaction() ? null : work;
+    }
+
+    /** Notes a transaction that no method of the application has begun through Spring. */
+    private void beforeWriteInTransaction() {
+        Work work = current();
+        Transaction transaction = work == null ? null : Transactions.ofThread(transactions);
+        if (work != null && transaction != null && work.partOf(transaction) == null) {
+            work.add(transaction, callers.ofWrite());
+        }
+    }
+
+    private final class Results implements WriteChecks.Results {
+        @Override
+        public void onWritten(String resource, boolean autoCommit) {
+            Work work = current();
+            if (work == null) {
+                return;
+            }
+            Transaction transaction = Transactions.ofThread(transactions);
+            if (autoCommit) {
+                String method = transaction == null ? callers.ofWrite() : null;
+                if (method != null) {
+                    work.onAutoCommit(method, resource);
+                }
+            } else {
+                Work.Part part = transaction == null ? null : work.partOf(transaction);
+                if (part != null) {
+                    part.hasWritten = true;
+                }
+            }
+        }
+
+        /** The message is left out, because it may quote the values of a row. */
+        @Override
+        public void onAutoCommitFailed(String resource, SQLException failure) {
+            Work work = current();
+            String method = work == null || Transactions.ofThread(transactions) != null ? null : callers.ofWrite();
+            if (work != null && method != null) {
+                work.onFailure(
+                        method,
+                        "a write of " + method + " to " + resource + " has failed with SQLSTATE "
+                                + failure.getSQLState());
+            }
+        }
+    }
+}

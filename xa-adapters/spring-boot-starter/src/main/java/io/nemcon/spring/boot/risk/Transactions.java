@@ -1,0 +1,27 @@
+package io.nemcon.spring.boot.risk;
+
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import org.jspecify.annotations.Nullable;
+
+/** The queries of JTA without their checked exception, which Nemcon does not throw. */
+final class Transactions {
+    private Transactions() {}
+
+    static int statusOf(Transaction transaction) {
+        try {
+            return transaction.getStatus();
+        } catch (SystemException unknown) {
+            throw new IllegalStateException("the status of " + transaction + " is not known", unknown);
+        }
+    }
+
+    static @Nullable Transaction ofThread(TransactionManager manager) {
+        try {
+            return manager.getTransaction();
+        } catch (SystemException unknown) {
+            throw new IllegalStateException("the thread's transaction is not known", unknown);
+        }
+    }
+}

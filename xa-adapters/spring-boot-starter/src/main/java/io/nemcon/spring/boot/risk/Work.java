@@ -1,0 +1,172 @@
+package io.nemcon.spring.boot.risk;
+
+import jakarta.transaction.Status;
+import jakarta.transaction.Transaction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has committed and what has failed in one web request, or in one transaction with its callbacks. A failure is
+ * forgotten when the same method succeeds, because that is a retry. Used by one thread.
+ */
+final class Work {
+    /** Limit of the commits, failures and open transactions that are remembered. */
+    private static final int ENTRIES_MAX = 10;
+
+    /** A transaction whose end has not been seen. */
+    static final class Part {
+        private final Transaction transaction;
+
+        /** Null if it is a library's, or is meant to be independent. */
+        final @Nullable String method;
+
+        boolean hasWritten;
+
+        private Part(Transaction transaction, @Nullable String method) {
+            this.transaction = transaction;
+            this.method = method;
+        }
+    }
+
+    /** What has begun this work, and ends it. */
+    final Object owner;
+
+    /** Whether an exception handler is running, whose writes record a failure. */
+    private final BooleanSupplier isHandlingFailure;
+
+    private final List<Part> open = new ArrayList<>(1);
+    private final Set<String> committed = new LinkedHashSet<>();
+
+    /** By method. Only those that came after a commit. */
+    private final Map<String, String> failures = new LinkedHashMap<>();
+
+    /** The method that has failed before anything had committed. What follows only records that failure. */
+    private @Nullable String failedFirst;
+
+    private @Nullable String firstMethod;
+    private int runningCallbacks;
+    private final Set<Throwable> intended = Collections.newSetFromMap(new IdentityHashMap<>(0));
+
+    Work(Object owner, BooleanSupplier isHandlingFailure) {
+        this.owner = owner;
+        this.isHandlingFailure = isHandlingFailure;
+    }
+
+    @Nullable
+    Part partOf(Transaction transaction) {
+        for (Part part : open) {
+            if (part.transaction.equals(transaction)) {
+                return part;
+            }
+        }
+        return null;
+    }
+
+    void add(Transaction transaction, @Nullable String method) {
+        noteEndedTransactions();
+        if (open.size() < ENTRIES_MAX) {
+            open.add(new Part(transaction, isHandlingFailure.getAsBoolean() ? null : method));
+        }
+    }
+
+    void onAutoCommit(String method, String resource) {
+        noteEndedTransactions();
+        if (!isHandlingFailure.getAsBoolean()) {
+            succeeded(method, "a write of " + method + " to " + resource);
+        }
+    }
+
+    void onFailure(String method, String description) {
+        noteEndedTransactions();
+        if (!isHandlingFailure.getAsBoolean()) {
+            failed(method, description);
+        }
+    }
+
+    /** Notes an exception despite which its method's transaction commits. */
+    void onCommitDespite(Throwable thrown) {
+        if (intended.size() < ENTRIES_MAX) {
+            intended.add(thrown);
+        }
+    }
+
+    void runCallback(Runnable callback) {
+        runningCallbacks++;
+        try {
+            callback.run();
+        } finally {
+            runningCallbacks--;
+        }
+    }
+
+    /** Whether a callback after a commit is running, for which Spring asks for {@code REQUIRES_NEW}. */
+    boolean isInCallback() {
+        return runningCallbacks > 0;
+    }
+
+    /** Returns the method that has committed first. */
+    @Nullable
+    String firstMethod() {
+        return firstMethod;
+    }
+
+    /**
+     * Says what has committed and what has failed afterwards; null unless there are both.
+     *
+     * @param causes the exception with which the work has ended, and its causes
+     */
+    @Nullable
+    String describeIfPartial(List<Throwable> causes) {
+        noteEndedTransactions();
+        List<String> failed = new ArrayList<>(failures.values());
+        if (!causes.isEmpty() && failedFirst == null && causes.stream().noneMatch(intended::contains)) {
+            failed.add("the handler has thrown " + causes.get(0).getClass().getName());
+        }
+        return committed.isEmpty() || failed.isEmpty()
+                ? null
+                : "has committed " + String.join(" and ", committed) + ", and then " + String.join(" and ", failed);
+    }
+
+    private void noteEndedTransactions() {
+        open.removeIf(part -> {
+            int status = Transactions.statusOf(part.transaction);
+            String method = part.method;
+            if (method != null && status == Status.STATUS_COMMITTED) {
+                succeeded(method, part.hasWritten ? "the transaction of " + method : null);
+            } else if (method != null && status == Status.STATUS_ROLLEDBACK) {
+                failed(method, "the transaction of " + method + " has rolled back");
+            }
+            return status != Status.STATUS_ACTIVE
+                    && status != Status.STATUS_MARKED_ROLLBACK
+                    && status != Status.STATUS_PREPARING;
+        });
+    }
+
+    /** @param write null if the method has written nothing */
+    private void succeeded(String method, @Nullable String write) {
+        failures.remove(method);
+        if (method.equals(failedFirst)) {
+            failedFirst = null;
+        }
+        if (write != null && committed.size() < ENTRIES_MAX) {
+            firstMethod = committed.isEmpty() ? method : firstMethod;
+            committed.add(write);
+        }
+    }
+
+    private void failed(String method, String description) {
+        if (committed.isEmpty()) {
+            failedFirst = method;
+        } else if (failures.size() < ENTRIES_MAX) {
+            failures.put(method, description);
+        }
+    }
+}
