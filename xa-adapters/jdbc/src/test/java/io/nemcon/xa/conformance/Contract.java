@@ -44,7 +44,7 @@ final class Contract {
             Status.HOLDS,
             "A commit inside a stored procedure",
             "A stored procedure can still commit. If the transaction then rolls back, or its one-phase commit is not"
-                    + " answered, [an incident reports that](../databases/README.md#local-mode).");
+                    + " answered, [an incident reports that](../internals/databases.md#hidden-commits).");
 
     private static final Entry LOCK_WAITS_NOT_VISIBLE = new Entry(
             Status.IMPOSSIBLE,

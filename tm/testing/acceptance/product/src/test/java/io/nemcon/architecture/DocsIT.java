@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class DocsIT {
 
+    private static final Path README = Path.of("README.md");
     private static final Path DOCS = Path.of("docs");
     private static final Path MODELS = Path.of("tm", "testing", "simulation", "model", "README.md");
 
@@ -105,10 +106,13 @@ class DocsIT {
                 sources.append(squeezed(String.join("\n", file.lines())));
             }
         }
-        List<String> examples = pages.stream()
+        Stream<String> manual = pages.stream()
                 .filter(page -> page.path().startsWith(DOCS))
                 .filter(page -> !page.path().endsWith("tutorial.md")) // NewcomerIT runs that page itself
-                .flatMap(page -> JAVA.matcher(text(page.path())).results())
+                .map(page -> text(page.path()));
+        // LibrariesIT runs README's other program
+        List<String> examples = Stream.concat(manual, Stream.of(section(README, "In an application")))
+                .flatMap(text -> JAVA.matcher(text).results())
                 .map(block -> squeezed(block.group(1)))
                 .toList();
 
@@ -123,12 +127,33 @@ class DocsIT {
 
     @Test
     void theFiguresOfTheReadmeAreThoseOfThePerformancePage() {
-        String costs = section(Path.of("README.md"), "What it costs");
+        String costs = section(README, "What it costs");
         String measured = text(DOCS.resolve("reference/performance.md"));
 
         assertThat(FIGURE.matcher(costs).results().map(MatchResult::group))
                 .hasSizeGreaterThan(8)
                 .allSatisfy(figure -> assertThat(measured).contains(figure));
+    }
+
+    @Test
+    void readmeHasRowsOfThePerformanceSummaryIncludingEveryLoss() {
+        String page = text(DOCS.resolve("reference/performance.md"));
+        List<String> measured = ratios(page.substring(0, page.indexOf("<!-- end of summary -->")));
+        // A loss is in italics.
+        List<String> losses = measured.stream().filter(row -> row.contains("*")).toList();
+
+        assertThat(losses).isNotEmpty();
+        assertThat(ratios(section(README, "What it costs")))
+                .isSubsetOf(measured)
+                .containsAll(losses);
+    }
+
+    /** The rows of a table of ratios, without padding and spreads. */
+    private static List<String> ratios(String text) {
+        return text.lines()
+                .filter(line -> line.startsWith("|") && FIGURE.matcher(line).find())
+                .map(row -> row.replaceAll(" \\([\\d.]+-[\\d.]+\\)", "").replaceAll(" +", " "))
+                .toList();
     }
 
     @Test

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The first screen of README.md as a program in a project, beside the databases that it speaks of. */
+/** The section "Without Spring" of README.md as a program in a project, beside the databases that it speaks of. */
 final class ReadmePage implements AutoCloseable {
 
     static final Path CHECKOUT = Path.of("../../../..").toAbsolutePath().normalize();
+
+    private static final String HEADING = "\n## Without Spring\n";
 
     private final PostgresServer server;
 
@@ -30,10 +32,12 @@ final class ReadmePage implements AutoCloseable {
         execute("stock", "INSERT INTO item VALUES (42, 10)");
     }
 
-    /** What README shows in this language first. */
+    /** What that section shows in this language. */
     static String block(String language) throws IOException {
+        String readme = Files.readString(CHECKOUT.resolve("README.md"));
+        assertThat(readme).contains(HEADING);
         Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(CHECKOUT.resolve("README.md")));
+                .matcher(readme.substring(readme.indexOf(HEADING)));
         assertThat(block.find()).as(language).isTrue();
         return block.group(1);
     }

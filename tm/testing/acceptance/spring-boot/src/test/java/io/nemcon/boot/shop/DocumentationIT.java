@@ -21,6 +21,7 @@ class DocumentationIT {
 
     private static final List<Path> PAGES = List.of(
             Path.of("../../../../README.md"),
+            Path.of("../../../../docs/start/spring-boot.md"),
             Path.of("../../../../docs/guides/spring-boot.md"),
             Path.of("../../../../docs/guides/testing.md"));
 
@@ -52,8 +53,10 @@ class DocumentationIT {
         for (String block : blocks()) {
             all.load(new StringReader(block));
         }
-        List<String> keys =
-                Collections.list(all.keys()).stream().map(String::valueOf).toList();
+        List<String> keys = Collections.list(all.keys()).stream()
+                .map(String::valueOf)
+                .filter(key -> !key.equals("spring.application.name"))
+                .toList();
         assertThat(keys).hasSizeGreaterThan(5);
         return keys;
     }
