@@ -28,7 +28,9 @@ import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +52,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private static final String READ_COMMITTED = "READ COMMITTED";
 
     private final AdapterSettings settings;
+
+    private volatile boolean hasForeignTables = true;
+
     private final PostgresTimelines timelines = new PostgresTimelines();
     private final VoteQueryCache voteQueries = new VoteQueryCache();
     private final LeftReports reports;
@@ -125,6 +130,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         }
     }
 
+    /** Whether the database had a foreign table when it was {@linkplain #examineForUndo examined}, or may have had one. */
+    boolean hasForeignTables() {
+        return hasForeignTables;
+    }
+
     /** Reports unforced commits, and returns whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
     boolean examineForUndo() {
         try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
@@ -132,11 +142,17 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
             if (Pooler.detect(connection)) {
                 timelines.foundPooler();
             }
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("select 1 from pg_catalog.pg_foreign_table limit 1")) {
+                hasForeignTables = row.next();
+            }
         } catch (SQLException e) {
             LOG.debug(
                     "resource {}: could not check yet whether the server is behind a connection pooler",
                     settings.name(),
                     e);
+            new DatabaseRisks(settings)
+                    .notChecked(RiskKind.UNFORCED_COMMITS, "its settings could not be read: " + Connecting.describe(e));
             return isBehindPooler();
         }
         checkDurability();

@@ -142,7 +142,15 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             UndoCommands commands = new UndoCommands(
                     id,
                     settings,
-                    new PostgresUndoSession(session, connection.connection(), work, log, decision, reports, othersMax),
+                    new PostgresUndoSession(
+                            session,
+                            connection.connection(),
+                            work,
+                            log,
+                            decision,
+                            reports,
+                            othersMax,
+                            plain.hasForeignTables()),
                     log,
                     settler);
             return plain.withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));

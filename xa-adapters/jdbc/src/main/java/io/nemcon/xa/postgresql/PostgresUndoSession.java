@@ -56,10 +56,11 @@ final class PostgresUndoSession implements UndoSession {
             PostgresUndoLog log,
             LastResourceDecision decision,
             LeftReports reports,
-            int othersMax)
+            int othersMax,
+            boolean hasForeignTables)
             throws SQLException {
         this.session = session;
-        this.votes = new PostgresUndoVotes(session, connection, othersMax > 0);
+        this.votes = new PostgresUndoVotes(session, connection, othersMax > 0, hasForeignTables);
         this.work = work;
         this.log = log;
         this.decision = decision;

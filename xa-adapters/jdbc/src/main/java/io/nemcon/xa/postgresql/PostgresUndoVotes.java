@@ -28,15 +28,28 @@ final class PostgresUndoVotes {
             + " where l.pid = pg_catalog.pg_backend_pid() and (l.locktype = 'object' or l.locktype = 'relation'"
             + " and l.mode <> 'AccessShareLock' and c.relpersistence is distinct from 't'))";
 
+    /**
+     * Never true. Names a foreign table that the transaction has written to as an unguarded one, for which the vote is
+     * refused. The vote's commit would make that write final.
+     */
+    private static final String NOTES_FOREIGN_WRITE =
+            "(select pg_catalog.count(pg_catalog.set_config('nemcon.left_out',"
+                    + " f.ftrelid::pg_catalog.regclass::pg_catalog.text, true)) from pg_catalog.pg_locks l join"
+                    + " pg_catalog.pg_foreign_table f on f.ftrelid = l.relation where l.pid = pg_catalog.pg_backend_pid()"
+                    + " and l.mode = 'RowExclusiveLock') < 0";
+
     private final PostgresSession session;
     private final Connection connection;
     private final boolean piggybacks;
+    private final boolean hasForeignTables;
 
     /** @param piggybacks whether the undo log can commit other branches together with a vote */
-    PostgresUndoVotes(PostgresSession session, Connection borrowed, boolean piggybacks) throws SQLException {
+    PostgresUndoVotes(PostgresSession session, Connection borrowed, boolean piggybacks, boolean hasForeignTables)
+            throws SQLException {
         this.session = session;
         this.connection = borrowed.unwrap(BaseConnection.class);
         this.piggybacks = piggybacks;
+        this.hasForeignTables = hasForeignTables;
     }
 
     /**
@@ -45,9 +58,11 @@ final class PostgresUndoVotes {
      * @param mayBeReadOnly whether the more expensive check for writes is worth its cost
      */
     Voted vote(BranchId branch, boolean decided, List<BranchId> others, boolean mayBeReadOnly) throws SQLException {
-        String query = "select case when pg_catalog.current_setting('transaction_read_only') = 'on' and ("
-                + (mayBeReadOnly ? HAS_NO_WRITE_LOCK : HAS_NO_ID) + ") then '0' else " + call() + " end, "
-                + SynchronousCommit.FORCED;
+        String query =
+                "select case " + (hasForeignTables && !decided ? "when " + NOTES_FOREIGN_WRITE + " then null " : "")
+                        + "when pg_catalog.current_setting('transaction_read_only') = 'on' and ("
+                        + (mayBeReadOnly ? HAS_NO_WRITE_LOCK : HAS_NO_ID) + ") then '0' else " + call() + " end, "
+                        + SynchronousCommit.FORCED;
         Voted answer = send(query, null, branch, decided, others);
         return answer.number() != 0 || decided ? answer : voteInNewTransaction(branch, others);
     }
