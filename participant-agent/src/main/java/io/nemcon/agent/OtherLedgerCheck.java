@@ -106,8 +106,10 @@ final class OtherLedgerCheck {
 
     private String detailOf(String sign) {
         return "another ledger uses or has used this database (" + sign + "). This ledger is in " + port.ledgerFolder()
-                + ". If there is only one instance, keep that folder on a disk that outlives it, and accept the risk"
-                + " after you have given up a ledger on purpose";
+                + ". If there is only one instance, keep that folder on a disk that outlives it. If you have given up"
+                + " the other ledger on purpose, start once with " + RISK.id() + ":"
+                + resource.name().value()
+                + " among the accepted risks, and keep it there for seven days if that ledger has left rows";
     }
 
     private void onFailure(Exception failed) {

@@ -129,6 +129,31 @@ class CorrectDatabasesIT {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"POSTGRES_TWO_PHASE", "H2_TWO_PHASE"})
+    void theRemedyForALedgerThatWasGivenUpIsNeededForOneStart(DatabaseAndMode combination) throws Exception {
+        createDatabase(combination);
+        try (Nemcon lost = open("lost", RiskPolicy.REFUSE)) {
+            orders(lost).close();
+        }
+        String entry = "shared-embedded-ledger:orders";
+        try (Nemcon refused = open("new", RiskPolicy.REFUSE)) {
+            assertThatThrownBy(() -> orders(refused)).hasMessageContaining("start once with " + entry);
+        }
+        NemconConfig config = NemconConfig.embedded(folder.resolve("new")).risks(RiskPolicy.REFUSE);
+        try (Nemcon accepting = Nemcon.open(config.acceptedRisks(entry));
+                NemconDataSource orders = orders(accepting)) {
+            eventually().until(() -> !ParticipantAgent.of(accepting).warnings().isEmpty());
+            PlainSql.execute(orders, "update account set balance = -1 where id = 1");
+        }
+        try (Nemcon later = open("new", RiskPolicy.REFUSE);
+                NemconDataSource orders = orders(later)) {
+            assertThat(PlainSql.number(orders, "select balance from account where id = 1"))
+                    .isEqualTo(-1);
+            assertThat(later.risks().list()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = "POSTGRES_TWO_PHASE")
     void theFirstLedgerOnlyReportsALaterOne(DatabaseAndMode combination) throws Exception {
         createDatabase(combination);
