@@ -8,6 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
@@ -53,8 +54,12 @@ class RefusedMessagesTest {
         nemcon.close();
     }
 
-    private void assertRefusedAndRolledBack(RiskKind kind, ThrowingCallable work) {
+    private void assertRefusedAndRolledBack(RiskKind kind, ThrowingCallable work) throws Exception {
         assertThatThrownBy(work).hasStackTraceContaining("refused risk " + kind.id());
+        // Spring would roll back without an exception if the mark were the application's own.
+        assertThat(TransactionControl.of(nemcon.transactionManager().getTransaction())
+                        .isMarkedByApplication())
+                .isFalse();
         assertThatExceptionOfType(RollbackException.class).isThrownBy(tx::commit);
         assertThat(nemcon.risks().list()).extracting(Risk::kind).containsExactly(kind);
     }

@@ -52,7 +52,7 @@ public final class MessageRisks {
         } catch (RiskRefusedException refused) {
             Transaction transaction = openTransaction();
             if (transaction != null) {
-                TransactionControl.of(transaction).setRollbackOnly("a use of JMS was refused", refused);
+                TransactionControl.of(transaction).setRollbackOnlyAfterRefusal(refused);
             }
             throw refused;
         }
