@@ -7,10 +7,12 @@ import io.nemcon.core.protocol.Query;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The number of open incidents in the ledger. Never blocks: returns the last answer, and asks for a newer one every ten
- * seconds at most. Thread-safe.
+ * seconds at most. The number is NaN while it is not known, as for a role that may not read incidents. Thread-safe.
  */
 final class IncidentCount {
 
@@ -18,33 +20,40 @@ final class IncidentCount {
 
     private final Nemcon nemcon;
     private final AtomicLong askedNanos = new AtomicLong(System.nanoTime() - ASK_EVERY_NANOS);
-    private volatile List<Answer.IncidentInfo> open = List.of();
+
+    /** Null until the group has answered, and while it does not. */
+    private volatile @Nullable List<Answer.IncidentInfo> open;
 
     IncidentCount(Nemcon nemcon) {
         this.nemcon = nemcon;
     }
 
-    int open() {
-        return latest().size();
+    double open() {
+        return count(any -> true);
     }
 
     /** Counts either the minor incidents, or all others. */
-    int open(boolean minor) {
-        return (int) latest().stream()
-                .filter(one -> IncidentAdvice.isMinor(one) == minor)
-                .count();
+    double open(boolean minor) {
+        return count(one -> IncidentAdvice.isMinor(one) == minor);
     }
 
-    private List<Answer.IncidentInfo> latest() {
+    private double count(Predicate<Answer.IncidentInfo> counted) {
+        refresh();
+        List<Answer.IncidentInfo> known = open;
+        return known == null
+                ? Double.NaN
+                : (double) known.stream().filter(counted).count();
+    }
+
+    /** Asks for a newer answer if that is due. */
+    void refresh() {
         long asked = askedNanos.get();
         long now = System.nanoTime();
         if (now - asked >= ASK_EVERY_NANOS && askedNanos.compareAndSet(asked, now)) {
-            nemcon.agentPort().query(Query.Incidents.open()).thenAccept(answer -> {
-                if (answer instanceof Answer.Incidents known) {
-                    open = known.incidents();
-                }
-            });
+            nemcon.agentPort()
+                    .query(Query.Incidents.open())
+                    .whenComplete((answer, failure) ->
+                            open = answer instanceof Answer.Incidents known ? known.incidents() : null);
         }
-        return open;
     }
 }

@@ -50,6 +50,7 @@ final class TransactionMeters implements MeterBinder, MetricSink {
     public void bindTo(MeterRegistry registry) {
         Nemcon measured = nemcon.get();
         IncidentCount incidents = new IncidentCount(measured);
+        incidents.refresh(); // so that the first scrape has a number
         gauge(
                 registry,
                 "transactions.active",
