@@ -14,6 +14,9 @@ public interface CatalogChecks {
         /** Called before a statement that changes rows, and throws to refuse it. */
         default void beforeChange(String sql) throws SQLException {}
 
+        /** Called before any other statement, which may call a function that writes, and throws to refuse it. */
+        default void beforeQuery(String sql) throws SQLException {}
+
         /** Called after a statement that has changed the schema. */
         default void schemaChanged(String sql) {}
 

@@ -186,13 +186,15 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private Savepoint savepoint(WorkGate.Work set) throws SQLException {
         gate.keepConnection();
         gate.requireAllowed("SAVEPOINT"); // as if it were a statement, for whoever listens
-        return (Savepoint) Objects.requireNonNull(gate.run(true, set));
+        Savepoint savepoint = (Savepoint) Objects.requireNonNull(gate.run(true, set));
+        gate.onSavepoint(savepoint);
+        return savepoint;
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
         run(true, () -> target.rollback(savepoint));
-        gate.rolledBackToSavepoint();
+        gate.rolledBackTo(savepoint);
     }
 
     @Override

@@ -1,12 +1,17 @@
 package io.nemcon.xa.handle;
 
 import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers a write of a branch that has failed, until it is repeated or a savepoint is restored. A duplicate key
- * does not count, because applications try an insert on purpose. Thread-safe.
+ * Remembers each write of a branch that has failed, until it is repeated or a savepoint from before it is restored. A
+ * duplicate key does not count, because applications try an insert on purpose. Thread-safe.
  */
 final class FailedWrites {
     private static final String UNIQUE_VIOLATION = "23505";
@@ -22,7 +27,14 @@ final class FailedWrites {
         }
     }
 
-    private volatile @Nullable Failure last;
+    /** With more failures than this, the further ones are not remembered, and none counts as repeated. */
+    private static final int FAILURES_MAX = 100;
+
+    /** Replaced under the lock, and never changed. */
+    private volatile List<Failure> open = List.of();
+
+    /** The failures that were open when a savepoint was set, if there were any. */
+    private final Map<Savepoint, List<Failure>> beforeSavepoints = new WeakHashMap<>();
 
     static boolean isDuplicateKey(SQLException error) {
         String state = error.getSQLState();
@@ -30,33 +42,46 @@ final class FailedWrites {
                 || (INTEGRITY_VIOLATION.equals(state) && DUPLICATE_KEY.contains(error.getErrorCode()));
     }
 
-    void onFailure(String sql, SQLException error) {
-        String state = error.getSQLState();
-        boolean duplicate = isDuplicateKey(error);
-        Failure earlier = last;
-        if (!duplicate && (earlier == null || !earlier.rejectsRow())) {
-            last = new Failure(sql, state, error.getErrorCode());
+    synchronized void onFailure(String sql, SQLException error) {
+        Failure failure = new Failure(sql, error.getSQLState(), error.getErrorCode());
+        if (!isDuplicateKey(error) && open.size() <= FAILURES_MAX && !open.contains(failure)) {
+            open = Stream.concat(open.stream(), Stream.of(failure)).toList();
         }
     }
 
     void onSuccess(String sql) {
-        Failure failure = last;
-        if (failure != null && !failure.rejectsRow() && failure.sql().equals(sql)) {
-            last = null;
+        if (!open.isEmpty()) {
+            forgetRepeated(sql);
         }
     }
 
-    void onRollbackToSavepoint() {
-        last = null;
+    private synchronized void forgetRepeated(String sql) {
+        if (open.size() <= FAILURES_MAX) {
+            open = open.stream()
+                    .filter(failure -> failure.rejectsRow() || !failure.sql().equals(sql))
+                    .toList();
+        }
     }
 
-    /** Describes the failure that the application has ignored; null if there is none. */
+    synchronized void onSavepoint(Savepoint savepoint) {
+        if (!open.isEmpty()) {
+            beforeSavepoints.put(savepoint, open);
+        }
+    }
+
+    /** An earlier failure counts again, because the rollback also undoes the write that has repeated it. */
+    synchronized void onRollbackTo(Savepoint savepoint) {
+        open = beforeSavepoints.getOrDefault(savepoint, List.of());
+    }
+
+    /** Describes the first failure that the application has ignored; null if there is none. */
     @Nullable
     String ignored() {
-        Failure failure = last;
-        return failure == null
+        List<Failure> failures = open;
+        return failures.isEmpty()
                 ? null
-                : "A transaction commits although a write has failed with SQLSTATE " + failure.state()
-                        + " and the error code " + failure.code();
+                : "A transaction commits although a write has failed with SQLSTATE "
+                        + failures.get(0).state() + " and the error code "
+                        + failures.get(0).code();
     }
 }

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.core.id.ResourceName;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -24,7 +25,7 @@ public final class WatchedConnections {
 
     /**
      * HikariCP ignores the eviction of a connection that is not of its own class. The connections of an application's
-     * HikariCP pool are therefore left as they are, until {@link #evictionsAreUnwrapped} is called.
+     * HikariCP pool are therefore left as they are, unless risks are refused or {@link #evictionsAreUnwrapped} is called.
      *
      * @param applicationPool the application's pool that the connections come from; otherwise null
      * @param schemaChanges gets each statement that has changed the schema
@@ -35,7 +36,8 @@ public final class WatchedConnections {
             @Nullable DataSource applicationPool,
             Consumer<String> schemaChanges) {
         this.check = new Check(resource.value(), enlister, schemaChanges);
-        this.wraps = !(applicationPool instanceof HikariDataSource);
+        this.wraps = !(applicationPool instanceof HikariDataSource)
+                || enlister.risks().policy() == RiskPolicy.REFUSE;
     }
 
     /** Declares that the application reaches its pool through a proxy, which evicts {@link #unwatched} connections. */
@@ -45,7 +47,16 @@ public final class WatchedConnections {
 
     /** Returns the connection for the application. */
     public Connection watch(Connection connection) {
-        return wraps ? WatchedObject.connection(connection, check) : connection;
+        if (wraps) {
+            return WatchedObject.connection(connection, check);
+        }
+        RiskRegistry.of(check.enlister().risks())
+                .notChecked(
+                        RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                        check.resource(),
+                        "the connections that the application's HikariCP pool gives out outside transactions are"
+                                + " watched only with RiskPolicy.REFUSE");
+        return connection;
     }
 
     /**

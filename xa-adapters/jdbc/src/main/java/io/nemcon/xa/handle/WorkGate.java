@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Vote;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Locale;
 import java.util.Optional;
@@ -350,8 +351,12 @@ public final class WorkGate {
         listener.unwrapped();
     }
 
-    void rolledBackToSavepoint() {
-        failedWrites.onRollbackToSavepoint();
+    void onSavepoint(Savepoint savepoint) {
+        failedWrites.onSavepoint(savepoint);
+    }
+
+    void rolledBackTo(Savepoint savepoint) {
+        failedWrites.onRollbackTo(savepoint);
         listener.rolledBackToSavepoint();
     }
 
@@ -522,6 +527,8 @@ public final class WorkGate {
             catalog.beforeChange(text.sql());
             listener.beforeChange(text);
             changes.incrementAndGet();
+        } else if (!text.sql().isEmpty()) {
+            catalog.beforeQuery(text.sql());
         }
         if (changes.get() > 0 && !text.sql().isEmpty() && LockUse.of(text.sql()) == LockUse.RELEASES) {
             onEarlyRelease();

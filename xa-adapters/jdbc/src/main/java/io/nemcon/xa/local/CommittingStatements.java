@@ -21,6 +21,13 @@ final class CommittingStatements {
     void onCommitted(String sql, StatementRisks risks) {
         if (seen.size() < STATEMENTS_MAX) {
             seen.add(sql);
+        } else if (!seen.contains(sql)) {
+            risks.registry()
+                    .notChecked(
+                            RiskKind.IMPLICIT_COMMIT,
+                            risks.resource() + ":*",
+                            "more than " + STATEMENTS_MAX + " different statements have committed, and further ones are"
+                                    + " not known before they run");
         }
         risks.registry().report(RiskKind.IMPLICIT_COMMIT, risks.resource(), describe(sql));
     }

@@ -1,63 +1,50 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.mariadb.Catalog.Definition;
 import io.nemcon.xa.mariadb.Write.Event;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import io.nemcon.xa.mariadb.undo.WriteTargets.Target;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The triggers, routines and views of one database that write to its tables without transactions, directly or through
- * each other. Dynamic SQL and views with a join are not followed. Never changed after it was read.
+ * The triggers, routines and views of one database that write to tables without transactions or commit, directly or
+ * through each other. It follows them into other databases. Never changed after it was read.
  */
 final class IndirectWrites {
 
     static final IndirectWrites NONE = new IndirectWrites("", false);
 
-    /** Limit of the triggers, of the routines and of the views that are read. */
-    private static final int OBJECTS_MAX = 5_000;
+    /** Limit of the databases that are read, with the first one. */
+    private static final int DATABASES_MAX = 10;
 
-    private static final String TRIGGERS = "SELECT EVENT_OBJECT_TABLE, ACTION_STATEMENT, EVENT_MANIPULATION FROM"
-            + " information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND LEFT(TRIGGER_NAME, 7) <> 'nemcon_'";
-
-    private static final String ROUTINES = "SELECT ROUTINE_NAME, ROUTINE_DEFINITION, IF(ROUTINE_TYPE = 'FUNCTION',"
-            + " 'FUNCTION', 'CALL') FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?"
-            + " AND LEFT(ROUTINE_NAME, 7) <> 'nemcon_'";
-
-    private static final String VIEWS = "SELECT TABLE_NAME, VIEW_DEFINITION, '' FROM information_schema.VIEWS"
-            + " WHERE TABLE_SCHEMA = ? AND IS_UPDATABLE = 'YES'";
+    /** Limit of the reasons that {@link #unread} names. */
+    private static final int NAMED_MAX = 10;
 
     private static final List<Event> OF_TABLES = List.of(Event.INSERT, Event.UPDATE, Event.DELETE);
 
-    /** A match with the first group names a table or a procedure instead. */
-    private static final Pattern FUNCTION = Pattern.compile(
-            "(\\b(?:into|insert|call)\\s++(?:[\\w$`]++\\.)?)?`?(?<![\\w$])([\\w$]++)`?\\s*+\\(",
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|`[^`]*+`");
+
+    private static final Pattern COMMITS = Pattern.compile(
+            "(?:^|;|\\b(?:begin|atomic|then|else|do|loop|repeat)\\s)\\s*+(?:commit(?:\\s++work)?\\s*+(?:;|$|and\\b)"
+                    + "|start\\s++transaction\\b|truncate\\s++(?![(=,])|(?:analyze|optimize|repair)\\s++table\\b"
+                    + "|(?:create|alter|drop|rename)\\s++(?:or\\s++replace\\s++)?(?:(?:unique|fulltext|spatial)\\s++)?"
+                    + "(?:table|index|view|sequence|trigger|event|database|schema|user)\\b)",
             Pattern.CASE_INSENSITIVE);
 
-    /** In a view's text as the server has rewritten it: a quoted name, a bracket, a join, or the table of a FROM. */
-    private static final Pattern VIEW_PART =
-            Pattern.compile("`[^`]*+`|[()]|join\\b|\\bfrom (?:`([^`]++)`\\.)?`([^`]++)`");
-
-    private static final Pattern TRIGGER_GRANT = Pattern.compile(
-            "GRANT [^`]*\\b(?:TRIGGER|ALL PRIVILEGES)\\b[^`]* ON (?:\\*|[`\"]([^`\"]++)[`\"])\\.\\* TO ");
-
-    private record Use(Event event, String name) {}
-
-    private record Definition(String name, String text, String event) {}
+    /** @param column empty unless this stands for the writes that assign this column */
+    private record Use(Event event, String database, String name, String column) {}
 
     private final String database;
     private final boolean caseless;
@@ -66,41 +53,93 @@ final class IndirectWrites {
     private final Map<Use, Set<Use>> causes = new HashMap<>();
 
     private final Map<Use, Set<String>> reached = new HashMap<>();
+    private final Map<String, String> engines = new TreeMap<>();
+    private final Map<Use, String> writesToSuchTables = new HashMap<>();
+    private final Set<Use> routines = new HashSet<>();
+    private final Set<Use> committing = new HashSet<>();
+
+    /** The routines of which not all statements are known. */
+    private final Set<Use> opaque = new HashSet<>();
+
+    /** What may hide a write to one of the {@link #engines}. */
     private final Set<String> unread = new TreeSet<>();
+
+    /** The written tables whose engines are not known. */
+    private final Set<String> unseen = new TreeSet<>();
+
     private boolean usesTemporaryTables;
 
     private IndirectWrites(String database, boolean caseless) {
-        this.database = database;
         this.caseless = caseless;
+        this.database = nameOf(database);
     }
 
     /**
-     * @param tables the database's tables without transactions
-     * @param caseless whether the server ignores the case of table names
+     * @param ownEngines of the database's tables without transactions
+     * @param withTables false to read only the routines, for their commits
      */
-    static IndirectWrites read(Connection connection, String database, Set<String> tables, boolean caseless)
+    static IndirectWrites read(Catalog catalog, String database, Map<String, String> ownEngines, boolean withTables)
             throws SQLException {
-        IndirectWrites writes = new IndirectWrites(database, caseless);
-        writes.readTriggers(connection);
-        writes.readRoutines(connection);
-        writes.readViews(connection);
-        tables.forEach(writes::spread);
-        writes.causes.clear();
+        IndirectWrites writes = new IndirectWrites(database, catalog.caseless());
+        Set<String> read = new HashSet<>();
+        for (String next = writes.database; !next.isEmpty(); next = writes.nextDatabase(read)) {
+            read.add(next);
+            writes.readRoutines(catalog, next);
+            if (withTables) {
+                writes.addTables(next, read.size() == 1 ? ownEngines : catalog.engines(next));
+                writes.readTriggers(catalog, next);
+                writes.readViews(catalog, next);
+            }
+        }
+        if (withTables) {
+            writes.findUnseenTables(catalog, read);
+        }
+        writes.spread();
         return writes;
     }
 
+    /** Whether nothing leads to a table without transactions. */
     boolean isEmpty() {
         return reached.isEmpty();
     }
 
-    /** Returns the tables without transactions that this write or call leads to. */
-    Set<String> tablesBehind(Write write) {
-        return reached.getOrDefault(use(write.event(), write.target().name()), Set.of());
+    /** Returns the engines of the tables without transactions, in all databases that were read. */
+    Map<String, String> engines() {
+        return engines;
     }
 
-    /** Says what could not be read, and which privilege that takes; empty if all was read. */
+    /** Returns the tables without transactions that this write or call in the first database leads to. */
+    Set<String> tablesBehind(Write write) {
+        if (isEmpty()) {
+            return Set.of();
+        }
+        Set<String> tables = new TreeSet<>();
+        usesOf(write, database).forEach(use -> tables.addAll(reached.getOrDefault(use, Set.of())));
+        return tables;
+    }
+
+    /** Whether this procedure, or one that it calls, has a statement that commits. */
+    boolean commits(String procedure) {
+        return committing.contains(callOf(procedure));
+    }
+
+    /** Whether the catalog lists this procedure. */
+    boolean lists(String procedure) {
+        return routines.contains(callOf(procedure));
+    }
+
+    /** Whether all statements of this procedure, and of those that it calls, are known. */
+    boolean isFullyKnown(String procedure) {
+        return lists(procedure) && !opaque.contains(callOf(procedure));
+    }
+
+    /** Says what may hide a write to a table without transactions, and which privilege shows it; empty if nothing. */
     String unread() {
-        return String.join("; ", unread);
+        List<String> reasons = new ArrayList<>(unseen);
+        if (!engines.isEmpty()) {
+            reasons.addAll(unread);
+        }
+        return String.join("; ", reasons.stream().limit(NAMED_MAX).toList());
     }
 
     /** Whether a trigger or routine has a temporary table, of which the server warns in the same way. */
@@ -108,151 +147,184 @@ final class IndirectWrites {
         return usesTemporaryTables;
     }
 
-    private void readTriggers(Connection connection) throws SQLException {
-        if (!mayReadTriggers(connection)) {
-            unread.add("its triggers need GRANT TRIGGER ON `" + database + "`.*");
+    /** Returns a database that the objects which were read refer to; empty if there is no further one to read. */
+    private String nextDatabase(Set<String> read) {
+        return causes.keySet().stream()
+                .map(Use::database)
+                .filter(other -> read.size() < DATABASES_MAX && !read.contains(other))
+                .min(String::compareTo)
+                .orElse("");
+    }
+
+    private void addTables(String in, Map<String, String> tables) {
+        engines.putAll(tables);
+        for (String table : tables.keySet()) {
+            OF_TABLES.forEach(event -> writesToSuchTables.put(use(event, in, table, ""), table));
         }
-        for (Definition trigger : definitions(connection, TRIGGERS)) {
+    }
+
+    private void readTriggers(Catalog catalog, String in) throws SQLException {
+        if (!catalog.mayReadTriggers(in)) {
+            unread.add("its triggers need GRANT TRIGGER ON `" + in + "`.*");
+        }
+        for (Definition trigger : limited(catalog.triggers(in))) {
             // MariaDB lists the events of a trigger that has several.
             OF_TABLES.stream()
                     .filter(event -> trigger.event().contains(event.name()))
-                    .forEach(event -> addBody(use(event, trigger.name()), trigger.text()));
+                    .forEach(event -> addBody(use(event, in, trigger.name(), ""), trigger.text()));
         }
     }
 
-    /** The catalog silently omits triggers. Unlike its tables of privileges, SHOW GRANTS includes the active roles. */
-    private boolean mayReadTriggers(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet grants = statement.executeQuery("SHOW GRANTS")) {
-            while (grants.next()) {
-                Matcher grant = TRIGGER_GRANT.matcher(grants.getString(1));
-                if (grant.lookingAt() && (grant.group(1) == null || isMatchedBy(grant.group(1)))) {
-                    return true;
-                }
+    private void readRoutines(Catalog catalog, String in) throws SQLException {
+        for (Definition routine : limited(catalog.routines(in))) {
+            Use call = use(Event.valueOf(routine.event()), in, routine.name(), "");
+            String code = Write.codeOf(routine.text());
+            routines.add(call);
+            if (routine.text().isEmpty()) {
+                onHiddenRoutine(call);
+            } else if (Write.hasDynamicSql(code)) {
+                opaque.add(call);
+                unread.add("the routine " + routine.name() + " has dynamic SQL");
             }
-            return false;
-        }
-    }
-
-    /** A grant names its databases as LIKE does. */
-    private boolean isMatchedBy(String like) {
-        StringBuilder regex = new StringBuilder(caseless ? "(?i)" : "");
-        boolean escaped = false;
-        for (int at = 0; at < like.length(); at++) {
-            char c = like.charAt(at);
-            if (!escaped && (c == '%' || c == '_')) {
-                regex.append(c == '%' ? ".*" : ".");
-            } else if (escaped || c != '\\') {
-                regex.append(Pattern.quote(String.valueOf(c)));
+            if (COMMITS.matcher(QUOTED.matcher(code).replaceAll("x")).find()) {
+                committing.add(call);
             }
-            escaped = !escaped && c == '\\';
-        }
-        return database.matches(regex.toString());
-    }
-
-    private void readRoutines(Connection connection) throws SQLException {
-        Set<Use> readable = new HashSet<>();
-        boolean hidden = false;
-        for (Definition routine : definitions(connection, ROUTINES)) {
-            Use call = use(Event.valueOf(routine.event()), routine.name());
-            hidden |= routine.text().isEmpty();
-            readable.add(call);
             addBody(call, routine.text());
         }
-        if (hidden
-                || causes.keySet().stream()
-                        .anyMatch(use -> use.event() == Event.CALL
-                                && !use.name().startsWith("nemcon_")
-                                && !readable.contains(use))) {
-            unread.add(
-                    "its routines need GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON mysql.proc in MariaDB");
-        }
+    }
+
+    private void onHiddenRoutine(Use call) {
+        opaque.add(call);
+        unread.add("its routines need GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON mysql.proc in MariaDB");
     }
 
     private void addBody(Use owner, String body) {
         for (Write write : Write.allIn(body)) {
-            if (isOwn(write.target().database())) {
-                addCause(use(write.event(), write.target().name()), owner);
+            if (!write.target().name().startsWith("nemcon_")) {
+                usesOf(write, databaseOf(write.target(), owner.database())).forEach(use -> addCause(use, owner));
             }
         }
-        String code = Write.codeOf(body);
-        usesTemporaryTables |= InnoDbCatalogChecks.TEMPORARY.matcher(code).find();
-        Matcher function = FUNCTION.matcher(code);
-        while (function.find()) {
-            if (function.group(1) == null) {
-                addCause(use(Event.FUNCTION, function.group(2)), owner);
-            }
-        }
+        usesTemporaryTables |=
+                InnoDbCatalogChecks.TEMPORARY.matcher(Write.codeOf(body)).find();
     }
 
-    private void readViews(Connection connection) throws SQLException {
-        for (Definition view : definitions(connection, VIEWS)) {
+    /** A write through a join changes the table of the columns that it assigns. */
+    private void readViews(Catalog catalog, String in) throws SQLException {
+        for (Definition view : limited(catalog.updatableViews(in))) {
             if (view.text().isEmpty()) {
-                unread.add("its views need GRANT SELECT, SHOW VIEW ON `" + database + "`.*");
+                unread.add("its views need GRANT SELECT, SHOW VIEW ON `" + in + "`.*");
             }
-            String table = onlyTableOf(view.text());
-            if (!table.isEmpty()) {
-                OF_TABLES.forEach(event -> addCause(use(event, table), use(event, view.name())));
-            }
+            ViewText text = new ViewText(Write.codeOf(view.text()));
+            text.onlyTable().ifPresent(table -> addView(in, view.name(), "", table, ""));
+            text.columns().forEach((name, column) -> {
+                addView(in, view.name(), name, column.table(), "");
+                addView(in, view.name(), name, column.table(), column.name());
+            });
         }
     }
 
-    /** Empty for a join, of whose tables a write changes only one. */
-    private String onlyTableOf(String view) {
-        String table = "";
-        int depth = 0;
-        Matcher part = VIEW_PART.matcher(Write.codeOf(view));
-        while (part.find()) {
-            if (part.group().equals("(") || part.group().equals(")")) {
-                depth += part.group().equals("(") ? 1 : -1;
-            } else if (depth == 0 && part.group().equals("join")) {
-                return "";
-            } else if (depth == 0 && part.group(2) != null && isOwn(Objects.requireNonNullElse(part.group(1), ""))) {
-                table = part.group(2);
-            }
+    private void addView(String in, String view, String viewColumn, Target table, String tableColumn) {
+        for (Event event : OF_TABLES) {
+            addCause(use(event, databaseOf(table, in), table.name(), tableColumn), use(event, in, view, viewColumn));
         }
-        return table;
     }
 
-    private List<Definition> definitions(Connection connection, String sql) throws SQLException {
-        List<Definition> found = new ArrayList<>();
-        try (PreparedStatement query = connection.prepareStatement(sql + " LIMIT " + (OBJECTS_MAX + 1))) {
-            query.setString(1, database);
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new Definition(
-                            rows.getString(1), Objects.requireNonNullElse(rows.getString(2), ""), rows.getString(3)));
-                }
-            }
-        }
-        if (found.size() > OBJECTS_MAX) {
-            unread.add("it has more than " + OBJECTS_MAX + " triggers, routines or views");
+    private List<Definition> limited(List<Definition> found) {
+        if (found.size() > Catalog.OBJECTS_MAX) {
+            unread.add("it has more than " + Catalog.OBJECTS_MAX + " triggers, routines or views");
         }
         return found;
     }
 
-    /** Visits each use at most once, so that recursion ends. */
-    private void spread(String table) {
-        Deque<Use> open = new ArrayDeque<>();
-        OF_TABLES.forEach(event -> open.add(use(event, table)));
-        while (!open.isEmpty()) {
-            for (Use cause : causes.getOrDefault(open.remove(), Set.of())) {
-                if (reached.computeIfAbsent(cause, any -> new TreeSet<>()).add(table)) {
-                    open.add(cause);
-                }
+    /** A trigger, routine or view has the privileges of its definer, so it can write to what this user cannot see. */
+    private void findUnseenTables(Catalog catalog, Set<String> read) throws SQLException {
+        Map<String, List<String>> visible = new HashMap<>();
+        for (Use use : causes.keySet()) {
+            String in = use.database();
+            if (use.event().isOfRoutine() || in.equals(database)) {
+                continue;
+            }
+            if (!read.contains(in)) {
+                unseen.add("it writes to more than " + DATABASES_MAX + " databases");
+                continue;
+            }
+            if (!visible.containsKey(in)) {
+                visible.put(
+                        in,
+                        catalog.tablesAndViews(in).stream().map(this::nameOf).toList());
+            }
+            if (!visible.getOrDefault(in, List.of()).contains(use.name())) {
+                unseen.add("the engine of a table that it writes to needs GRANT SELECT ON `" + in + "`.`" + use.name()
+                        + "`");
             }
         }
+    }
+
+    private void spread() {
+        causes.keySet().stream()
+                .filter(use -> use.event() == Event.CALL && !routines.contains(use))
+                .forEach(this::onHiddenRoutine);
+        writesToSuchTables.forEach((write, table) -> causesOf(write)
+                .forEach(cause ->
+                        reached.computeIfAbsent(cause, any -> new TreeSet<>()).add(table)));
+        committing.addAll(callersOf(committing));
+        opaque.addAll(callersOf(opaque));
+        causes.clear();
+    }
+
+    /** Triggers and functions cannot commit, so only procedures count. */
+    private Set<Use> callersOf(Set<Use> called) {
+        Set<Use> callers = new HashSet<>();
+        Deque<Use> open = new ArrayDeque<>(called);
+        while (!open.isEmpty()) {
+            Use use = open.remove();
+            if (use.event() == Event.CALL) {
+                causes.getOrDefault(use, Set.of()).stream().filter(callers::add).forEach(open::add);
+            }
+        }
+        return callers;
+    }
+
+    /** Visits each use at most once, so that recursion ends. */
+    private Set<Use> causesOf(Use effect) {
+        Set<Use> found = new HashSet<>();
+        Deque<Use> open = new ArrayDeque<>(List.of(effect));
+        while (!open.isEmpty()) {
+            causes.getOrDefault(open.remove(), Set.of()).stream()
+                    .filter(found::add)
+                    .forEach(open::add);
+        }
+        return found;
     }
 
     private void addCause(Use effect, Use cause) {
         causes.computeIfAbsent(effect, any -> new HashSet<>()).add(cause);
     }
 
-    private boolean isOwn(String named) {
-        return named.isEmpty() || (caseless ? named.equalsIgnoreCase(database) : named.equals(database));
+    private Set<Use> usesOf(Write write, String in) {
+        Set<Use> uses = new LinkedHashSet<>();
+        uses.add(use(write.event(), in, write.target().name(), ""));
+        if (!write.event().isOfRoutine()) {
+            write.columns()
+                    .forEach(column ->
+                            uses.add(use(write.event(), in, write.target().name(), column)));
+        }
+        return uses;
     }
 
-    private Use use(Event event, String name) {
-        return new Use(event, caseless || event.isOfRoutine() ? name.toLowerCase(Locale.ROOT) : name);
+    private static String databaseOf(Target target, String current) {
+        return target.database().isEmpty() ? current : target.database();
+    }
+
+    private Use callOf(String procedure) {
+        return use(Event.CALL, database, procedure, "");
+    }
+
+    private Use use(Event event, String in, String name, String column) {
+        return new Use(event, nameOf(in), event.isOfRoutine() ? name.toLowerCase(Locale.ROOT) : nameOf(name), column);
+    }
+
+    private String nameOf(String name) {
+        return caseless ? name.toLowerCase(Locale.ROOT) : name;
     }
 }

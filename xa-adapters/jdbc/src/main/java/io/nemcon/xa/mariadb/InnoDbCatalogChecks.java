@@ -7,6 +7,7 @@ import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.StatementRisks;
+import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.mariadb.undo.WriteTargets.Target;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
@@ -14,8 +15,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -44,7 +43,23 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
     static final Pattern TEMPORARY = Pattern.compile("\\btemporary\\s+table\\b", Pattern.CASE_INSENSITIVE);
 
+    /** A function of another database. */
+    private static final Pattern QUALIFIED_CALL = Pattern.compile("\\.`?[A-Za-z_][\\w$]*+`?\\s*+\\(");
+
+    private static final TextCache<Boolean> NAMES_OTHER_DATABASE =
+            new TextCache<>(sql -> QUALIFIED_CALL.matcher(sql).find()
+                    || WrittenTables.of(sql).stream()
+                            .anyMatch(target -> !target.database().isEmpty()));
+
+    private static final Set<String> PLAIN_CHANGES = Set.of("insert", "update", "delete", "replace");
+
+    /** First words of the other statements that run the functions in their text. */
+    private static final Set<String> CALLING_FUNCTIONS = Set.of("select", "with", "values", "do", "set", "prepare");
+
     private final RiskyObjectsCache objects;
+
+    /** In the other modes the server refuses a procedure's commit, or the undo log does. */
+    private final boolean proceduresCommit;
 
     /** The undo log's own routines roll back, and their warnings say nothing about the application's tables. */
     private final boolean readsWarnings;
@@ -58,6 +73,7 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
     InnoDbCatalogChecks(AdapterSettings settings) {
         this.objects = new RiskyObjectsCache(settings);
+        this.proceduresCommit = settings.mode() == Mode.LOCAL;
         this.readsWarnings = settings.mode() != Mode.UNDO;
     }
 
@@ -94,47 +110,139 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         @Override
         public void beforeChange(String sql) throws SQLException {
             String current = currentDatabase();
-            if (sql.indexOf('.') < 0
-                    && suspects.isEmpty()
-                    && (current.isEmpty() || objects.of(current).isEmpty())) {
+            if (proceduresCommit && mayCall(sql)) {
+                checkCalls(sql, current);
+            }
+            if (isHarmless(sql, current) && suspects.isEmpty()) {
                 return;
             }
             for (Target target : WrittenTables.of(sql)) {
-                String database = target.database().isEmpty() ? current : target.database();
-                if (!database.isEmpty() && !objects.of(database).isEmpty()) {
-                    check(sql, database, target.name());
-                    checkIndirect(sql, database, target);
+                String database = databaseOf(target, current);
+                if (!database.isEmpty() && !SqlText.firstWord(sql, 0).equals("call")) {
+                    checkTable(database, target.name());
                 }
-                if (readsWarnings && risks.registry().policy() == RiskPolicy.REFUSE) {
+                if (readsWarnings && isRefusing()) {
                     checkSuspect(new Target(database, target.name()));
+                }
+            }
+            checkIndirect(sql, current);
+        }
+
+        /** Only under refusal does a query wait for the catalog. Otherwise the warning after a rollback tells. */
+        @Override
+        public void beforeQuery(String sql) throws SQLException {
+            if (!readsWarnings || !isRefusing()) {
+                return;
+            }
+            String word = SqlText.firstWord(sql, 0);
+            if (!CALLING_FUNCTIONS.contains(word)) {
+                return;
+            }
+            String current = currentDatabase();
+            if (word.equals("prepare")) {
+                checkPrepared(sql, current);
+            } else if (sql.indexOf('(') >= 0 && !isHarmless(sql, current)) {
+                checkIndirect(sql, current);
+            }
+        }
+
+        /** The text of a prepared statement shows only here, and not when it is executed. */
+        private void checkPrepared(String sql, String current) throws SQLException {
+            String code = Write.codeOf(sql);
+            if (!Write.hasDynamicSql(code)) {
+                beforeChange(code);
+            } else if (!current.isEmpty() && !objects.of(current).isEmpty()) {
+                risks.registry()
+                        .notChecked(
+                                RiskKind.NON_TRANSACTIONAL_TABLE,
+                                risks.resource(),
+                                "a transaction prepares dynamic SQL in a database that has a table without transactions");
+            }
+        }
+
+        private boolean isRefusing() {
+            return risks.registry().policy() == RiskPolicy.REFUSE;
+        }
+
+        private boolean isHarmless(String sql, String current) {
+            return sql.indexOf('.') < 0
+                    && (current.isEmpty() || objects.of(current).isEmpty());
+        }
+
+        private static boolean mayCall(String sql) {
+            return !PLAIN_CHANGES.contains(SqlText.firstWord(sql, 0)) || SqlText.hasSeveral(sql);
+        }
+
+        private static String databaseOf(Target target, String current) {
+            return target.database().isEmpty() ? current : target.database();
+        }
+
+        private void checkCalls(String sql, String current) throws SQLException {
+            for (Write write : Write.allIn(sql)) {
+                String database = databaseOf(write.target(), current);
+                if (write.event() == Write.Event.CALL && !database.isEmpty()) {
+                    checkCall(database, write.target().name());
                 }
             }
         }
 
-        private void checkIndirect(String sql, String database, Target target) throws SQLException {
-            for (String table : tablesBehind(objects.of(database), sql, target)) {
+        private void checkCall(String database, String procedure) throws SQLException {
+            RiskKind kind = RiskKind.IMPLICIT_COMMIT;
+            RiskRegistry registry = risks.registry();
+            IndirectWrites known = objects.of(database).indirect();
+            if (registry.refuses(kind, risks.resource()) && (known.commits(procedure) || !known.lists(procedure))) {
+                known = objects.currentUnlessFailing(database).indirect(); // It may have been cured or created since.
+            }
+            String subject = risks.resource() + ":" + procedure;
+            if (known.commits(procedure)) {
+                risks.check(
+                        kind,
+                        risks.resource(),
+                        "The procedure " + procedure + " runs a statement that commits, and is called in local mode");
+            } else if (known.isFullyKnown(procedure)) {
+                registry.withdraw(kind, subject);
+            } else {
+                registry.notChecked(
+                        kind,
+                        subject,
+                        "the procedure is called in local mode, and may commit. It or one that it calls has dynamic SQL,"
+                                + " or cannot be read without GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON"
+                                + " mysql.proc in MariaDB");
+            }
+        }
+
+        private void checkIndirect(String sql, String current) throws SQLException {
+            if ((current.isEmpty() || objects.of(current).indirect().isEmpty()) && !NAMES_OTHER_DATABASE.get(sql)) {
+                return;
+            }
+            for (Write write : Write.allIn(sql)) {
+                String database = databaseOf(write.target(), current);
+                if (!database.isEmpty()) {
+                    checkIndirect(database, write);
+                }
+            }
+        }
+
+        private void checkIndirect(String database, Write write) throws SQLException {
+            for (String table : objects.of(database).indirect().tablesBehind(write)) {
                 String subject = risks.resource() + ":" + table;
-                RiskyObjects known = risks.registry().refuses(RiskKind.NON_TRANSACTIONAL_TABLE, subject)
-                        ? objects.current(database) // It may have been cured meanwhile.
-                        : objects.of(database);
-                if (tablesBehind(known, sql, target).contains(table)) {
+                IndirectWrites known = latest(database, subject).indirect();
+                if (known.tablesBehind(write).contains(table)) {
                     found = true;
                     risks.check(
                             RiskKind.NON_TRANSACTIONAL_TABLE,
                             subject,
-                            describe(known, false, table) + ", and a statement on " + target.name()
-                                    + " writes to it through a trigger, routine or view");
+                            describe(table, known.engines()) + ", and a statement that uses "
+                                    + write.target().name() + " writes to it through a trigger, routine or view");
                 }
             }
         }
 
-        private static List<String> tablesBehind(RiskyObjects known, String sql, Target target) {
-            return known.indirect().isEmpty()
-                    ? List.of()
-                    : Write.allIn(sql).stream()
-                            .filter(write -> write.target().equals(target))
-                            .flatMap(write -> known.indirect().tablesBehind(write).stream())
-                            .toList();
+        /** Before a table is refused it is looked at again, because it may have been converted meanwhile. */
+        private RiskyObjects latest(String database, String subject) {
+            return risks.registry().refuses(RiskKind.NON_TRANSACTIONAL_TABLE, subject)
+                    ? objects.current(database)
+                    : objects.of(database);
         }
 
         /** A suspicion ends when one of the tables that could explain it has been converted or dropped. */
@@ -162,28 +270,20 @@ final class InnoDbCatalogChecks implements CatalogChecks {
                     + String.join(", ", tables.stream().limit(NAMED_MAX).toList());
         }
 
-        private void check(String sql, String database, String name) throws SQLException {
-            boolean isCall = SqlText.firstWord(sql, 0).equals("call");
-            RiskKind kind = isCall ? RiskKind.IMPLICIT_COMMIT : RiskKind.NON_TRANSACTIONAL_TABLE;
-            String subject = isCall ? risks.resource() : risks.resource() + ":" + name;
-            String detail = describe(objects.of(database), isCall, name);
-            if (!detail.isEmpty() && risks.registry().refuses(kind, subject)) {
-                detail = describe(objects.current(database), isCall, name); // It may have been cured meanwhile.
+        private void checkTable(String database, String table) throws SQLException {
+            if (!objects.of(database).engines().containsKey(table)) {
+                return;
             }
-            if (!detail.isEmpty()) {
-                found |= !isCall;
-                risks.check(kind, subject, detail);
+            String subject = risks.resource() + ":" + table;
+            Map<String, String> engines = latest(database, subject).engines();
+            if (engines.containsKey(table)) {
+                found = true;
+                risks.check(RiskKind.NON_TRANSACTIONAL_TABLE, subject, describe(table, engines));
             }
         }
 
-        private static String describe(RiskyObjects known, boolean isCall, String name) {
-            if (isCall) {
-                return known.committing().contains(name.toLowerCase(Locale.ROOT))
-                        ? "The procedure " + name + " has a statement that commits, and is called in local mode"
-                        : "";
-            }
-            String engine = known.engines().get(name);
-            return engine == null ? "" : "The table " + name + " has the engine " + engine;
+        private static String describe(String table, Map<String, String> engines) {
+            return "The table " + table + " has the engine " + engines.get(table);
         }
 
         @Override

@@ -97,6 +97,11 @@ final class RiskyObjectsCache {
         }
     }
 
+    /** Like {@link #current}, but does not wait for a catalog that has just failed to answer. */
+    RiskyObjects currentUnlessFailing(String database) {
+        return failing ? of(database) : current(database);
+    }
+
     private boolean isYounger(Entry entry, long nanos) {
         return entry.version() == version.get() && System.nanoTime() - entry.readNanos() < nanos;
     }
@@ -109,8 +114,7 @@ final class RiskyObjectsCache {
             risks.notChecked(
                     RiskKind.NON_TRANSACTIONAL_TABLE,
                     subject,
-                    "the database has a table without transactions, and not all that may write to it can be read: "
-                            + unread);
+                    "not all that may write to a table without transactions can be read: " + unread);
         }
     }
 
@@ -119,14 +123,15 @@ final class RiskyObjectsCache {
         String resource = settings.name().value();
         SharedConnection side = new SharedConnection(settings::connect, TIMEOUT);
         try {
-            RiskyObjects objects =
-                    side.run(connection -> RiskyObjects.read(connection, database, settings.mode() == Mode.LOCAL));
+            boolean withOtherDatabases = risks.policy() == RiskPolicy.REFUSE && settings.mode() != Mode.UNDO;
+            RiskyObjects objects = side.run(connection ->
+                    RiskyObjects.read(connection, database, settings.mode() == Mode.LOCAL, withOtherDatabases));
             if (failing) {
                 failing = false;
                 risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":*");
             }
-            known.engines().keySet().stream()
-                    .filter(table -> !objects.engines().containsKey(table))
+            known.indirect().engines().keySet().stream()
+                    .filter(table -> !objects.indirect().engines().containsKey(table))
                     .forEach(table -> risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":" + table));
             reportUnread(database, objects.indirect().unread());
             return objects;

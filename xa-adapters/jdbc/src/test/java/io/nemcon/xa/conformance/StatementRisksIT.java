@@ -45,8 +45,8 @@ class StatementRisksIT {
     private static final String WRITE = "insert into item values (1)";
     private static final String WRITE_HISTORY = "insert into history values (1)";
     private static final String DYNAMIC_WRITE =
-            "create procedure logs(id int) begin set @id = id; prepare s from 'insert into history values (@id)';"
-                    + " execute s; end";
+            "create procedure logs(id int) begin set @sql = concat('insert into history values (', id, ')');"
+                    + " prepare s from @sql; execute s; end";
 
     @Parameter
     private DatabaseAndMode combination;
@@ -220,6 +220,133 @@ class StatementRisksIT {
     }
 
     @Test
+    void writesThroughFunctionsJoinsAndConstantDynamicSqlAreRefusedBeforeTheyRun() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key, note int) engine=MyISAM");
+        administer("insert into history values (1, 0)");
+        administer(WRITE);
+        administer("create view noted as select i.id, h.note as remark from item i join history h on h.id >= 0");
+        administer("create view remarks as select remark as text from noted");
+        start(RiskPolicy.REFUSE);
+        execute("create procedure logs() begin prepare s from 'update history set note = 1'; execute s; end");
+        administerServer("set global log_bin_trust_function_creators = 1");
+        execute("create function counted() returns int deterministic begin update history set note = 1; return 7; end");
+        transactions.begin();
+        execute("update noted set id = 2 where remark = 0");
+        execute("select 'counted()', count(*) from noted");
+        transactions.commit();
+        assertThat(nemcon.risks().list()).noneMatch(risk -> risk.kind() == RiskKind.NON_TRANSACTIONAL_TABLE);
+
+        assertEachIsRefused(
+                "insert into item values (counted())",
+                "select counted()",
+                "update noted set remark = 1",
+                "update remarks set text = 1",
+                "insert into noted (remark) values (1)",
+                "call logs()");
+        assertThat(rows("history where note = 0")).isOne();
+        assertThat(risks()).containsExactly("non-transactional-table:shop:history");
+    }
+
+    @Test
+    void aWriteThatLeadsToAnotherDatabaseIsRefusedOrListedAsNotChecked() throws Exception {
+        assumeNoUndo();
+        administerServer("drop database if exists archive");
+        administerServer("create database archive");
+        try {
+            administerServer("create table archive.history (id int primary key) engine=MyISAM");
+            administerServer("create trigger conformance.logs after insert on conformance.item for each row"
+                    + " insert into archive.history values (new.id)");
+            start(RiskPolicy.REFUSE);
+            transactions.begin();
+            execute("delete from item");
+            transactions.commit();
+            assertThat(notChecked()).containsExactly("non-transactional-table:shop:conformance.*");
+
+            administerServer("grant select, trigger on archive.* to contract");
+            execute("create table other (id int)"); // This has the catalog read again.
+            assertEachIsRefused(WRITE);
+            assertThat(notChecked()).isEmpty();
+            assertThat(risks()).containsExactly("non-transactional-table:shop:history");
+        } finally {
+            administerServer("drop database archive");
+            administerServer("delete from mysql.db where db = 'archive'");
+            administerServer("flush privileges");
+        }
+    }
+
+    @Test
+    void dynamicSqlBesideATableWithoutTransactionsIsListedAsNotChecked() throws Exception {
+        assumeNoUndo();
+        administer("create table history (id int primary key) engine=MyISAM");
+        start(RiskPolicy.REFUSE);
+        execute(DYNAMIC_WRITE);
+        transactions.begin();
+        execute(WRITE);
+        transactions.commit();
+
+        assertThat(notChecked()).containsExactly("non-transactional-table:shop:conformance.*");
+    }
+
+    @Test
+    void aCommitInANestedProcedureOrBehindASchemaChangeIsRefusedBeforeItRuns() throws Exception {
+        assumeLocalMode();
+        administer("create table other (id int)");
+        start(RiskPolicy.REFUSE);
+        execute("create procedure saves() begin commit; end");
+        execute("create procedure nests() begin if true then call saves(); end if; end");
+        execute("create procedure empties() truncate other");
+        execute("create procedure indexes() begin create unique index ids on other (id); end");
+        execute("create procedure prepares() begin prepare s from 'drop table other'; execute s; end");
+        execute("create procedure harmless() begin create temporary table t (id int); drop temporary table t;"
+                + " do truncate(1.5, 0); end");
+        transactions.begin();
+        execute("call harmless()");
+        transactions.commit();
+
+        assertEachIsRefused("call nests()", "{call empties()}", "call indexes()", "call prepares()");
+        assertThat(notChecked()).isEmpty();
+    }
+
+    @Test
+    void aProcedureWhoseStatementsAreUnknownIsListedAsNotCheckedWhenItIsCalled() throws Exception {
+        assumeLocalMode();
+        start(RiskPolicy.REFUSE);
+        execute("create procedure runs(text char(20)) begin set @sql = text; prepare s from @sql; execute s; end");
+        execute("create procedure nests() call runs('do 1')");
+        transactions.begin();
+        execute(WRITE);
+        assertThat(notChecked()).isEmpty();
+        execute("call nests()");
+        transactions.commit();
+
+        assertThat(notChecked()).containsExactly("implicit-commit:shop:nests");
+    }
+
+    private void assertEachIsRefused(String... statements) throws Exception {
+        for (String sql : statements) {
+            transactions.begin();
+            assertThatThrownBy(() -> execute(sql), sql).as(sql).hasCauseInstanceOf(RiskRefusedException.class);
+            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
+        }
+    }
+
+    private List<String> notChecked() {
+        return nemcon.risks().list().stream()
+                .filter(risk -> risk.status() == Risk.Status.NOT_CHECKED)
+                .map(Risk::key)
+                .toList();
+    }
+
+    private void administerServer(String sql) throws SQLException {
+        if (combination.product() == Product.MYSQL) {
+            TestMySql.execute(sql);
+        } else {
+            administer(sql);
+        }
+    }
+
+    @Test
     void aHiddenWriteIsRefusedAfterTheServersWarningUntilTheTableIsConverted() throws Exception {
         assumeNoUndo();
         administer("create table history (id int primary key) engine=MyISAM");
@@ -336,7 +463,7 @@ class StatementRisksIT {
     void aHiddenCommitIsCompletedOnceAndThenRefused() throws Exception {
         assumeLocalMode();
         administer("create procedure saves() begin commit; end");
-        administer("create procedure hides() begin call saves(); end");
+        administer("create procedure hides() begin set @sql = 'call saves()'; prepare s from @sql; execute s; end");
         start(RiskPolicy.REFUSE);
         transactions.begin();
         execute("call hides()");

@@ -2,10 +2,12 @@ package io.nemcon.xa.handle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.ProxyConnection;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.OwnStatements;
@@ -18,6 +20,7 @@ import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.spi.Mode;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionManager;
@@ -322,6 +325,85 @@ class WriteRisksTest {
 
         assertThat(risks()).isEmpty();
         assertThat(rows()).isOne();
+    }
+
+    @Test
+    void aSavepointDoesNotHideAFailedWriteThatCameBeforeIt() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
+        try (Connection connection = source.getConnection()) {
+            connection.rollback(connection.setSavepoint());
+        }
+        execute(INSERT);
+
+        assertThatThrownBy(transactions::commit).hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void aRepeatedWriteDoesNotHideTheFailureOfAnother() throws Exception {
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        assertThatThrownBy(() -> execute("insert into missing values (1)")).isInstanceOf(SQLException.class);
+        try (Connection other = DriverManager.getConnection("jdbc:h2:" + folder.resolve("shop"), "sa", "")) {
+            other.setAutoCommit(false);
+            other.createStatement().execute(INSERT);
+            assertThatThrownBy(() -> execute(INSERT)).isInstanceOf(SQLTimeoutException.class);
+            other.rollback();
+        }
+        execute(INSERT);
+
+        assertThatThrownBy(transactions::commit).hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void theConnectionsOfAnOwnHikariPoolAreWatchedIfRisksAreRefused() throws Exception {
+        start(RiskPolicy.REFUSE);
+        try (HikariDataSource pool = ownPool();
+                NemconDataSource own = borrowingFrom(pool)) {
+            Connection early = own.getConnection();
+            transactions.begin();
+            assertRefused(() -> early.createStatement().execute("delete from item"));
+            transactions.rollback();
+
+            Connection physical = early.unwrap(JdbcConnection.class);
+            pool.evictConnection(early.unwrap(ProxyConnection.class));
+            await().until(physical::isClosed);
+        }
+    }
+
+    @Test
+    void theConnectionsOfAnOwnHikariPoolAreListedAsNotCheckedByDefault() throws Exception {
+        start(RiskPolicy.WARN);
+        try (HikariDataSource pool = ownPool();
+                NemconDataSource own = borrowingFrom(pool)) {
+            transactions.begin();
+            own.getConnection().close();
+            transactions.commit();
+            assertThat(nemcon.risks().list()).noneMatch(risk -> risk.kind() == RiskKind.CONNECTION_OUTSIDE_TRANSACTION);
+
+            own.getConnection().close();
+            assertThat(nemcon.risks().list())
+                    .filteredOn(risk -> risk.status() == Risk.Status.NOT_CHECKED)
+                    .extracting(Risk::key)
+                    .contains("connection-outside-transaction:own");
+        }
+    }
+
+    private HikariDataSource ownPool() {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl("jdbc:h2:" + folder.resolve("own") + ";INIT=create table if not exists item (id int)");
+        return pool;
+    }
+
+    private NemconDataSource borrowingFrom(HikariDataSource pool) throws SQLException {
+        return NemconDataSource.builder(nemcon, "own")
+                .borrowFrom(pool)
+                .mode(Mode.LOCAL)
+                .examine(false)
+                .build();
     }
 
     private void writeAndTryToCommit() throws SQLException {

@@ -1,0 +1,125 @@
+package io.nemcon.xa.mariadb;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the objects of databases in MariaDB and MySQL. The server silently omits those on which the user has no
+ * privilege.
+ *
+ * @param caseless whether the server ignores the case of the names of tables and databases
+ */
+record Catalog(Connection connection, boolean caseless) {
+
+    /** Limit of the triggers, of the routines and of the views that are read of one database. */
+    static final int OBJECTS_MAX = 5_000;
+
+    private static final String LIMIT = " LIMIT " + (OBJECTS_MAX + 1);
+
+    private static final String ENGINES = "SELECT TABLE_NAME, ENGINE, '' FROM information_schema.TABLES WHERE"
+            + " TABLE_SCHEMA = ? AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') AND LEFT(TABLE_NAME, 7) <> 'nemcon_'"
+            + " AND ENGINE IN (SELECT ENGINE FROM information_schema.ENGINES WHERE TRANSACTIONS = 'NO')";
+
+    private static final String TABLES =
+            "SELECT TABLE_NAME, '', '' FROM information_schema.TABLES WHERE TABLE_SCHEMA = ?";
+
+    private static final String TRIGGERS = "SELECT EVENT_OBJECT_TABLE, ACTION_STATEMENT, EVENT_MANIPULATION FROM"
+            + " information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND LEFT(TRIGGER_NAME, 7) <> 'nemcon_'";
+
+    private static final String ROUTINES = "SELECT ROUTINE_NAME, ROUTINE_DEFINITION, IF(ROUTINE_TYPE = 'FUNCTION',"
+            + " 'FUNCTION', 'CALL') FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?"
+            + " AND LEFT(ROUTINE_NAME, 7) <> 'nemcon_'";
+
+    private static final String VIEWS = "SELECT TABLE_NAME, VIEW_DEFINITION, '' FROM information_schema.VIEWS"
+            + " WHERE TABLE_SCHEMA = ? AND IS_UPDATABLE = 'YES'";
+
+    private static final Pattern TRIGGER_GRANT = Pattern.compile(
+            "GRANT [^`]*\\b(?:TRIGGER|ALL PRIVILEGES)\\b[^`]* ON (?:\\*|[`\"]([^`\"]++)[`\"])\\.\\* TO ");
+
+    /**
+     * @param name for a trigger, that of its table
+     * @param text empty if the user may not read it
+     */
+    record Definition(String name, String text, String event) {}
+
+    static Catalog of(Connection connection) throws SQLException {
+        return new Catalog(connection, !"0".equals(Queries.text(connection, "SELECT @@lower_case_table_names")));
+    }
+
+    /** Returns the engine of each table that has no transactions. The map compares names as the server does. */
+    Map<String, String> engines(String database) throws SQLException {
+        Map<String, String> engines = caseless ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new TreeMap<>();
+        definitions(ENGINES, database).forEach(table -> engines.put(table.name(), table.text()));
+        return engines;
+    }
+
+    List<String> tablesAndViews(String database) throws SQLException {
+        return definitions(TABLES, database).stream().map(Definition::name).toList();
+    }
+
+    List<Definition> triggers(String database) throws SQLException {
+        return definitions(TRIGGERS + LIMIT, database);
+    }
+
+    List<Definition> routines(String database) throws SQLException {
+        return definitions(ROUTINES + LIMIT, database);
+    }
+
+    List<Definition> updatableViews(String database) throws SQLException {
+        return definitions(VIEWS + LIMIT, database);
+    }
+
+    /** Unlike the tables of privileges, SHOW GRANTS includes the active roles. */
+    boolean mayReadTriggers(String database) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet grants = statement.executeQuery("SHOW GRANTS")) {
+            while (grants.next()) {
+                Matcher grant = TRIGGER_GRANT.matcher(grants.getString(1));
+                if (grant.lookingAt() && (grant.group(1) == null || matches(database, grant.group(1)))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** A grant names its databases as LIKE does. */
+    private boolean matches(String database, String like) {
+        StringBuilder regex = new StringBuilder(caseless ? "(?i)" : "");
+        boolean escaped = false;
+        for (int at = 0; at < like.length(); at++) {
+            char c = like.charAt(at);
+            if (!escaped && (c == '%' || c == '_')) {
+                regex.append(c == '%' ? ".*" : ".");
+            } else if (escaped || c != '\\') {
+                regex.append(Pattern.quote(String.valueOf(c)));
+            }
+            escaped = !escaped && c == '\\';
+        }
+        return database.matches(regex.toString());
+    }
+
+    private List<Definition> definitions(String sql, String database) throws SQLException {
+        List<Definition> found = new ArrayList<>();
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setString(1, database);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    found.add(new Definition(
+                            rows.getString(1), Objects.requireNonNullElse(rows.getString(2), ""), rows.getString(3)));
+                }
+            }
+        }
+        return found;
+    }
+}
