@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.xa.handle.WatchedConnections;
 import java.lang.reflect.Modifier;
@@ -35,6 +36,12 @@ record UnenlistedDataSources(Nemcon nemcon) {
         list(name);
         int modifiers = bean.getClass().getModifiers();
         if (nemcon.risks().policy() != RiskPolicy.REFUSE) {
+            RiskRegistry.of(nemcon.risks())
+                    .notChecked(
+                            RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                            name,
+                            "the bean has enlist=false, and a transaction's writes through it are seen only with"
+                                    + " nemcon.risks=refuse");
             return bean;
         }
         ProxyFactory factory = new ProxyFactory(bean);

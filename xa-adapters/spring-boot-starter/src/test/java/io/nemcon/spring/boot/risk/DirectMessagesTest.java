@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.Producer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.rabbit.connection.Connection;
@@ -29,6 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -78,6 +80,15 @@ class DirectMessagesTest {
             assertThat(sent).hasValue(2);
             assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
         });
+    }
+
+    @Test
+    void aProducerFactoryThatTakesNoPostProcessorsIsListedAsNotChecked() {
+        ProducerFactory<String, String> own = () -> null;
+        application.withBean("own", ProducerFactory.class, () -> own).run(context -> assertThat(
+                        context.getBean(Nemcon.class).risks().list())
+                .extracting(Risk::key, Risk::status)
+                .containsExactly(tuple("broker-without-xa:own", Risk.Status.NOT_CHECKED)));
     }
 
     private static TransactionTemplate transaction(ApplicationContext context) {
