@@ -1,78 +1,129 @@
 package io.nemcon.spring.boot.risk;
 
-import io.nemcon.client.risk.RiskKind;
+import java.lang.StackWalker.StackFrame;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
-import java.util.Map;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds a write in a {@code synchronized} method or block inside a {@code @Transactional} method, whose monitor is
- * released before the commit. Asking for a thread's monitors pauses the JVM for a moment, so only the first writes of
- * each transactional method are checked, and all those of a method in which a monitor was found. Thread-safe.
+ * Finds a {@code synchronized} block on any object inside a {@code @Transactional} method. Asking for a thread's
+ * monitors pauses the JVM for a moment. A place in the code is either inside such a block or not, so the JVM is asked
+ * only until each place has been seen without a monitor. Thread-safe.
  */
 final class HeldMonitors {
-    private static final int WRITES_CHECKED = 20;
-    private static final int METHODS_MAX = 10_000;
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final String INTERCEPTOR = TransactionAspectSupport.class.getName();
 
-    private final Map<String, AtomicInteger> writesLeft = new ConcurrentHashMap<>();
+    /** Null before Java 21. */
+    private static final @Nullable Method IS_VIRTUAL = ClassUtils.getMethodIfAvailable(Thread.class, "isVirtual");
 
-    /** @param method the one that has begun the calling thread's transaction */
-    @Nullable
-    Suspicion find(String method) {
-        AtomicInteger left = writesLeft.size() < METHODS_MAX
-                ? writesLeft.computeIfAbsent(method, first -> new AtomicInteger(WRITES_CHECKED))
-                : writesLeft.get(method);
-        if (left == null || left.get() <= 0) {
-            return null;
+    /** With more places than this, they are all looked at anew. */
+    private static final int PLACES_MAX = 100_000;
+
+    private record Place(String type, String method, String descriptor, int instruction) {}
+
+    /** @param classes the bean's class and its superclasses. Libraries synchronize for reasons of their own */
+    record Call(Set<String> classes, String methodName) {
+        boolean is(String type, String method) {
+            return methodName.equals(method) && classes.contains(type);
         }
-        String holder = holderInside(method);
-        if (holder == null) {
-            left.updateAndGet(count -> count > WRITES_CHECKED ? count : count - 1);
-            return null;
-        }
-        left.set(Integer.MAX_VALUE);
-        return new Suspicion(
-                RiskKind.LOCK_RELEASED_EARLY,
-                method,
-                "the method " + holder + " writes while it is synchronized, and its transaction commits afterwards");
     }
 
-    /** Only the class of the transactional method counts, because libraries synchronize for reasons of their own. */
+    private final Set<Place> unsynchronized = ConcurrentHashMap.newKeySet();
+
+    /** Whether the JVM tells the monitors of the calling thread. It does not for a virtual thread. */
+    static boolean areVisible() {
+        return THREADS.isObjectMonitorUsageSupported()
+                && (IS_VIRTUAL == null
+                        || Boolean.FALSE.equals(ReflectionUtils.invokeMethod(IS_VIRTUAL, Thread.currentThread())));
+    }
+
+    /** Whether the calling thread is inside this call, and not in the commit after it. */
+    static boolean isRunning(Call call) {
+        return !placesIn(call).isEmpty();
+    }
+
+    /** Returns the method that has taken a monitor inside this call; null if there is none. Needs {@link #areVisible}. */
     @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
-    private static @Nullable String holderInside(String method) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        ThreadInfo thread = threads.isObjectMonitorUsageSupported()
-                ? threads.getThreadInfo(new long[] {Thread.currentThread().getId()}, true, false)[0]
-                : null;
-        if (thread == null) {
-            return null; // A virtual thread has no such information.
+    @Nullable
+    String holderInside(Call call) {
+        List<Place> places = placesIn(call);
+        if (unsynchronized.containsAll(places)) {
+            return null;
         }
-        int begin = depthOf(method, thread.getStackTrace());
-        for (MonitorInfo monitor : thread.getLockedMonitors()) {
+        ThreadInfo thread =
+                THREADS.getThreadInfo(new long[] {Thread.currentThread().getId()}, true, false)[0];
+        int begin = depthOf(call, thread.getStackTrace());
+        MonitorInfo[] monitors = thread.getLockedMonitors();
+        boolean any = false;
+        for (MonitorInfo monitor : monitors) {
             StackTraceElement frame = monitor.getLockedStackFrame();
             if (frame != null
                     && monitor.getLockedStackDepth() <= begin
-                    && frame.getClassName().equals(thread.getStackTrace()[begin].getClassName())) {
-                return frame.getClassName() + "." + frame.getMethodName();
+                    && call.classes().contains(frame.getClassName())) {
+                if (!isHeldBelow(begin, monitor, monitors)) {
+                    return frame.getClassName() + "." + frame.getMethodName();
+                }
+                any = true;
             }
+        }
+        if (!any) {
+            if (unsynchronized.size() > PLACES_MAX) {
+                unsynchronized.clear();
+            }
+            unsynchronized.addAll(places);
         }
         return null;
     }
 
-    /** Returns the depth of the innermost call of that method that a proxy has made; -1 if there is none. */
-    private static int depthOf(String method, StackTraceElement[] frames) {
+    /** A monitor that a caller of the proxy holds too lasts beyond the commit. */
+    private static boolean isHeldBelow(int depth, MonitorInfo monitor, MonitorInfo[] all) {
+        return Arrays.stream(all)
+                .anyMatch(other -> other.getLockedStackDepth() > depth
+                        && other.getIdentityHashCode() == monitor.getIdentityHashCode());
+    }
+
+    /** Returns where the bean's methods stand, down to the innermost such call that a proxy has made. */
+    private static List<Place> placesIn(Call call) {
+        return STACK.walk(frames -> {
+            List<Place> places = new ArrayList<>();
+            int inside = 0;
+            for (Iterator<StackFrame> all = frames.iterator(); all.hasNext(); ) {
+                StackFrame frame = all.next();
+                String type = frame.getClassName();
+                if (inside > 0 && type.equals(INTERCEPTOR)) {
+                    return places.subList(0, inside);
+                }
+                if (call.classes().contains(type)) {
+                    places.add(new Place(type, frame.getMethodName(), frame.getDescriptor(), frame.getByteCodeIndex()));
+                    inside = call.is(type, frame.getMethodName()) ? places.size() : inside;
+                }
+            }
+            return List.of();
+        });
+    }
+
+    /** Returns the depth of the innermost such call that a proxy has made; -1 if there is none. */
+    private static int depthOf(Call call, StackTraceElement[] frames) {
         int found = -1;
         for (int depth = 0; depth < frames.length; depth++) {
-            if (found >= 0 && frames[depth].getClassName().equals(TransactionAspectSupport.class.getName())) {
+            if (found >= 0 && frames[depth].getClassName().equals(INTERCEPTOR)) {
                 return found;
             }
-            if (method.equals(frames[depth].getClassName() + "." + frames[depth].getMethodName())) {
+            if (call.is(frames[depth].getClassName(), frames[depth].getMethodName())) {
                 found = depth;
             }
         }

@@ -5,14 +5,14 @@ import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -20,15 +20,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * transaction or lock, release a monitor too early, or commit after a checked exception. Thread-safe.
  */
 public final class TransactionalMethods {
-    /** A look at the stack takes some microseconds. If risks are only reported, later looks are a sample. */
-    private static final int UNSAMPLED_LOOKS = 10_000;
-
-    private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** With more classes than this, their locks are looked for anew. */
+    private static final int CLASSES_MAX = 10_000;
 
     /** What is known of one transaction. */
     private static final class State {
         volatile boolean hasWritten;
         volatile @Nullable Suspicion suspicion;
+        volatile @Nullable MethodLocks locks;
     }
 
     private final Nemcon nemcon;
@@ -36,14 +35,17 @@ public final class TransactionalMethods {
     private final BooleanSupplier hasLockedMethods;
     private final AwaitedTasks tasks = new AwaitedTasks();
     private final HeldMonitors monitors = new HeldMonitors();
-    private final AtomicInteger looks = new AtomicInteger();
-    private volatile long lastLookNanos;
+    private final Map<String, BeanLocks> beanLocks = new ConcurrentHashMap<>();
+    private final Sampler looksForTransactions;
+    private final Sampler looksForLocks;
 
     /** Begins to watch the writes of this client. */
     public TransactionalMethods(Nemcon nemcon, BooleanSupplier hasLockedMethods) {
         this.hasLockedMethods = hasLockedMethods;
         this.nemcon = nemcon;
         this.risks = RiskRegistry.of(nemcon.risks());
+        this.looksForTransactions = new Sampler(risks.policy());
+        this.looksForLocks = new Sampler(risks.policy());
         risks.writes().add(this::beforeWriteOutsideTransaction);
         risks.writes().addInTransaction(this::beforeWriteInTransaction);
     }
@@ -63,8 +65,46 @@ public final class TransactionalMethods {
         tasks.onEnd();
     }
 
+    /**
+     * Called before the outermost method of a transaction that this process has begun.
+     *
+     * @param method its class and name
+     */
+    public void onOutermostMethod(String method, ListableBeanFactory beans) {
+        State state = state();
+        if (state == null) {
+            return;
+        }
+        int dot = method.lastIndexOf('.');
+        if (dot < 0 || BeanLocks.isOfLibrary(method) || !risks.isWorthChecking(RiskKind.LOCK_RELEASED_EARLY, method)) {
+            state.locks = null;
+            return;
+        }
+        if (beanLocks.size() > CLASSES_MAX) {
+            beanLocks.clear();
+        }
+        BeanLocks bean = beanLocks.computeIfAbsent(method.substring(0, dot), type -> new BeanLocks(type, beans));
+        state.locks = new MethodLocks(risks, monitors, bean, method);
+    }
+
+    /** Called before a method that takes part in such a transaction. JPA writes its changes only later. */
+    public void onInnerMethod(String method) {
+        State state = state();
+        if (state == null) {
+            return;
+        }
+        boolean mayLook = looksForLocks.mayLook();
+        if (mayLook && state.suspicion == null && hasLockedMethods.getAsBoolean()) {
+            state.suspicion = TransactionalFrames.findMissingLock();
+        }
+        MethodLocks locks = state.locks;
+        if (locks != null && locks.isOfCallingThread()) {
+            locks.onInnerMethod(method, mayLook);
+        }
+    }
+
     private @Nullable Suspicion findMissingTransaction(boolean beginning) {
-        if (!mayLook()) {
+        if (!looksForTransactions.mayLook()) {
             return null;
         }
         Suspicion suspicion = TransactionalFrames.find(beginning);
@@ -100,12 +140,13 @@ public final class TransactionalMethods {
             state.hasWritten = true;
             check(state.suspicion);
         }
-        if (hasLockedMethods.getAsBoolean() && mayLook()) {
+        boolean mayLook = looksForLocks.mayLook();
+        if (mayLook && hasLockedMethods.getAsBoolean()) {
             check(TransactionalFrames.findMissingLock());
         }
-        String method = TransactionSynchronizationManager.getCurrentTransactionName();
-        if (method != null && risks.isWorthChecking(RiskKind.LOCK_RELEASED_EARLY, method)) {
-            check(monitors.find(method));
+        MethodLocks locks = state == null ? null : state.locks;
+        if (locks != null && locks.isOfCallingThread()) {
+            locks.beforeWrite(mayLook);
         }
     }
 
@@ -125,23 +166,6 @@ public final class TransactionalMethods {
                 && !(suspicion.kind() == RiskKind.WORK_ON_OTHER_THREAD && HandedTask.ofThread(risks) != null)) {
             risks.checkStatement(suspicion.kind(), suspicion.subject(), suspicion.detail());
         }
-    }
-
-    private boolean mayLook() {
-        if (risks.policy() == RiskPolicy.REFUSE) {
-            return true;
-        }
-        if (looks.get() < UNSAMPLED_LOOKS) {
-            looks.incrementAndGet();
-            lastLookNanos = System.nanoTime();
-            return true;
-        }
-        long now = System.nanoTime();
-        if (now - lastLookNanos < SAMPLE_INTERVAL_NANOS) {
-            return false;
-        }
-        lastLookNanos = now;
-        return true;
     }
 
     /** Returns null if the thread's transaction has ended, so that it can commit nothing. */

@@ -17,6 +17,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -44,12 +45,14 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient @Nullable TransactionalMethods methods;
     private final transient @Nullable IndependentWrites independent;
     private final transient @Nullable PartialCommits parts;
+    private final transient ListableBeanFactory beans;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
     public SpringTransactionManager(Nemcon nemcon, ListableBeanFactory beans) {
         super(nemcon);
         this.nemcon = nemcon;
+        this.beans = beans;
         this.failures = new CommitFailures(beans);
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
@@ -102,6 +105,18 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             bindTenantOfPrimaryUnit(status);
         } else {
             routers.participate();
+        }
+        watchLocks(status, Objects.requireNonNullElse(definition.getName(), ""));
+    }
+
+    private void watchLocks(DefaultTransactionStatus status, String method) {
+        if (methods == null || control().isJoined()) {
+            return;
+        }
+        if (status.isNewSynchronization()) {
+            methods.onOutermostMethod(method, beans);
+        } else {
+            methods.onInnerMethod(method);
         }
     }
 

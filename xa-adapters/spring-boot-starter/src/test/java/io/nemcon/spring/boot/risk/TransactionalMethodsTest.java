@@ -14,11 +14,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
@@ -26,6 +32,7 @@ import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -82,7 +89,25 @@ class TransactionalMethodsTest {
         }
     }
 
-    static class Orders {
+    static class Documents {
+        @Autowired
+        Repository repository;
+
+        @Transactional
+        public void writeInAnInheritedMethod() {
+            synchronized (repository) {
+                repository.save(1);
+            }
+        }
+    }
+
+    static class Orders extends Documents {
+        private final Object monitor = new Object();
+        private final Lock lock = new ReentrantLock();
+
+        @Autowired
+        private ObjectProvider<Orders> self;
+
         @Autowired
         private JdbcTemplate jdbc;
 
@@ -174,6 +199,108 @@ class TransactionalMethodsTest {
             synchronized (Orders.class) {
                 repository.save(1);
             }
+        }
+
+        @Transactional
+        public void writeInABlockAfterManyWrites() {
+            for (int i = 0; i < 30; i++) {
+                jdbc.update("DELETE FROM item");
+            }
+            synchronized (repository) {
+                repository.save(1);
+            }
+        }
+
+        @Transactional
+        public void writeUnderTheMonitorOfAField() {
+            synchronized (monitor) {
+                jdbc.update("INSERT INTO item VALUES (1)");
+            }
+        }
+
+        @Transactional
+        public void writeUnderAReentrantLock() {
+            lock.lock();
+            try {
+                jdbc.update("INSERT INTO item VALUES (1)");
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        public void lockAroundATransaction() {
+            lock.lock();
+            try {
+                self.getObject().writeUnderAReentrantLock();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Transactional
+        @SuppressWarnings("LockNotBeforeTry") // The synchronization unlocks it.
+        public void holdALockUntilCompletion() {
+            lock.lock();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    lock.unlock();
+                }
+            });
+            repository.save(1);
+        }
+
+        public synchronized void synchronizeAroundASynchronizedMethod() {
+            self.getObject().writeInASynchronizedMethod();
+        }
+
+        @Transactional
+        public synchronized void flushAfterASynchronizedMethod() {
+            writeAtTheCommit();
+        }
+
+        @Transactional
+        public void flushAfterReadingInASynchronizedBlock() {
+            synchronized (this) {
+                repository.count();
+                writeAtTheCommit();
+            }
+        }
+
+        @Transactional
+        public void flushWithoutAnyLock() {
+            repository.count();
+            writeAtTheCommit();
+        }
+
+        @Transactional
+        public void readInASynchronizedBlockAndWriteAfterIt() {
+            synchronized (this) {
+                repository.count();
+            }
+            repository.save(1);
+        }
+
+        @Transactional
+        public void callOwnMethodThatFlushesUnderALock() {
+            flushUnderALock();
+        }
+
+        @Transactional
+        @TransactionLock("'item'")
+        public void flushUnderALock() {
+            repository.count();
+            writeAtTheCommit();
+        }
+
+        /** JPA writes the changes of entities at this moment. */
+        private void writeAtTheCommit() {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    jdbc.update("INSERT INTO item VALUES (1)");
+                }
+            });
         }
 
         public synchronized void synchronizeAroundATransaction() {
@@ -311,6 +438,31 @@ class TransactionalMethodsTest {
                         RiskKind.LOCK_RELEASED_EARLY,
                         "writeInASynchronizedBlock"),
                 mistake(
+                        "a block after many writes",
+                        Orders::writeInABlockAfterManyWrites,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeInABlockAfterManyWrites"),
+                mistake(
+                        "a block in an inherited method",
+                        Orders::writeInAnInheritedMethod,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeInAnInheritedMethod"),
+                mistake(
+                        "a ReentrantLock",
+                        Orders::writeUnderAReentrantLock,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeUnderAReentrantLock"),
+                mistake(
+                        "a flush after a synchronized method",
+                        Orders::flushAfterASynchronizedMethod,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "flushAfterASynchronizedMethod"),
+                mistake(
+                        "a flush after a lock through this",
+                        Orders::callOwnMethodThatFlushesUnderALock,
+                        RiskKind.SELF_INVOCATION,
+                        "flushUnderALock"),
+                mistake(
                         "a checked exception",
                         Orders::failWithACheckedException,
                         RiskKind.COMMIT_AFTER_EXCEPTION,
@@ -367,6 +519,12 @@ class TransactionalMethodsTest {
                 correct("a lock through this, under that lock", Orders::callOwnMethodUnderItsLock, 1),
                 correct("a lock through the proxy", Orders::writeUnderALock, 1),
                 correct("a monitor around the transaction", Orders::synchronizeAroundATransaction, 1),
+                correct("a monitor around and inside it", Orders::synchronizeAroundASynchronizedMethod, 1),
+                correct("a ReentrantLock around the transaction", Orders::lockAroundATransaction, 1),
+                correct("a ReentrantLock until completion", Orders::holdALockUntilCompletion, 1),
+                correct("a monitor only around a read", Orders::readInASynchronizedBlockAndWriteAfterIt, 1),
+                correct("a flush without a lock", Orders::flushWithoutAnyLock, 1),
+                correct("a flush under a lock through the proxy", Orders::flushUnderALock, 1),
                 correct("REQUIRES_NEW", Orders::writeSeparately, 1),
                 correct("NOT_SUPPORTED", Orders::writeWithoutTransactionOnPurpose, 1),
                 correct("a write after completion", Orders::writeAfterCompletion, 1),
@@ -383,6 +541,40 @@ class TransactionalMethodsTest {
             run(use, context);
             assertThat(risks(context)).isEmpty();
             assertThat(context.getBean(Repository.class).count()).isEqualTo(rows);
+        });
+    }
+
+    @Test
+    void aFlushAfterReadsUnderAMonitorIsListedAsNotChecked() {
+        application("nemcon.risks=refuse").run(context -> {
+            assertThat(run(Orders::flushAfterReadingInASynchronizedBlock, context))
+                    .isNull();
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::status)
+                    .containsExactly(tuple(RiskKind.LOCK_RELEASED_EARLY, Risk.Status.NOT_CHECKED));
+        });
+    }
+
+    static Stream<Use> monitorsOfTheBean() {
+        return Stream.of(
+                Orders::writeInASynchronizedMethod,
+                Orders::writeInASynchronizedBlock,
+                Orders::writeUnderTheMonitorOfAField);
+    }
+
+    @ParameterizedTest
+    @MethodSource("monitorsOfTheBean")
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aMonitorIsFoundOnAVirtualThread(Use use) {
+        application("nemcon.risks=refuse").run(context -> {
+            assertThat(new VirtualThreadTaskExecutor()
+                            .submit(() -> run(use, context))
+                            .get())
+                    .isNotNull();
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::status)
+                    .containsExactly(tuple(RiskKind.LOCK_RELEASED_EARLY, Risk.Status.REFUSED));
+            assertThat(context.getBean(Repository.class).count()).isZero();
         });
     }
 
