@@ -46,7 +46,6 @@ final class ApplicationCode {
             "org.testng.",
             "org.spockframework.",
             "org.assertj.",
-            "org.hamcrest.",
             "org.mockito.",
             "org.testcontainers.",
             "org.springframework.test.",

@@ -91,7 +91,6 @@ public final class ApplicationPackages {
     public @Nullable String callerOf(Predicate<String> isFramework) {
         return STACK.walk(frames -> frames.filter(frame -> contain(typeOf(frame))
                                 || !(frame.getDeclaringClass() == ApplicationPackages.class
-                                        || Proxy.isProxyClass(frame.getDeclaringClass())
                                         || isFramework.test(frame.getClassName())))
                         .findFirst())
                 .filter(frame -> contain(typeOf(frame)))

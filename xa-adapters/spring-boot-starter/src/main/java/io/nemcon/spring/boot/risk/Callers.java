@@ -47,6 +47,9 @@ record Callers(ApplicationPackages application) {
             "io.micrometer.",
             "io.opentelemetry.");
 
+    /** Connections and entity managers have such proxies. Before a transaction, one stands for a library's bean. */
+    private static final String JDK_PROXY = ".$Proxy";
+
     /** The providers of JPA take ids from a table in transactions of their own. */
     private static final List<String> ID_GENERATORS =
             List.of("org.hibernate.id.enhanced.", "org.eclipse.persistence.sequencing.");
@@ -61,7 +64,8 @@ record Callers(ApplicationPackages application) {
     /** Returns the method that is writing; null for a library. */
     @Nullable
     String ofWrite() {
-        return application.callerOf(type -> (startsWithAny(type, DATA_ACCESS) || startsWithAny(type, DEMARCATION))
-                && !startsWithAny(type, ID_GENERATORS));
+        return application.callerOf(type ->
+                (startsWithAny(type, DATA_ACCESS) || type.contains(JDK_PROXY) || startsWithAny(type, DEMARCATION))
+                        && !startsWithAny(type, ID_GENERATORS));
     }
 }

@@ -9,13 +9,19 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.test.context.transaction.TestTransaction;
+import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.util.ClassUtils;
 
 /**
  * Reports a write in a method of the application that has suspended its caller's transaction, unless that one only
  * reads. Thread-safe.
  */
 public final class IndependentWrites {
+    private static final boolean HAS_SPRING_TEST = ClassUtils.isPresent(
+            "org.springframework.test.context.transaction.TestTransaction", IndependentWrites.class.getClassLoader());
 
     /** A suspended transaction whose work can still be rolled back. Used by its thread. */
     private static final class Suspension {
@@ -58,8 +64,22 @@ public final class IndependentWrites {
         int status = Transactions.statusOf(caller);
         if (application.areKnown()
                 && (status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK)
-                && !TransactionControl.of(caller).settings().readOnly()) {
+                && !TransactionControl.of(caller).settings().readOnly()
+                && !isCalledByTransactionalTest()) {
             innermost.set(new Suspension(caller, innermost.get()));
+        }
+    }
+
+    /** In production the method has no caller with a transaction, unless a transactional method stands in between. */
+    private static boolean isCalledByTransactionalTest() {
+        if (!HAS_SPRING_TEST || !TestTransaction.isActive()) {
+            return false;
+        }
+        try {
+            TransactionAspectSupport.currentTransactionStatus();
+            return false;
+        } catch (NoTransactionException noMethod) {
+            return true;
         }
     }
 

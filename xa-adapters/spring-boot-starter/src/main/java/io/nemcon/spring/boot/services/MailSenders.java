@@ -4,6 +4,7 @@ import io.nemcon.services.IndependentWork;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.util.ClassUtils;
@@ -22,18 +23,26 @@ final class MailSenders implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!senderType.isInstance(bean) || !allowsSubclass(bean.getClass())) {
+        if (!senderType.isInstance(bean)) {
             return bean;
         }
-        ProxyFactory proxy = new ProxyFactory(bean);
-        proxy.setProxyTargetClass(true); // Spring Boot's health check asks for the class.
-        proxy.addAdvice((MethodInterceptor) call -> {
+        MethodInterceptor check = call -> {
             IndependentWork work = call.getMethod().getName().equals("send") ? checks.inTransaction() : null;
             if (work != null) {
                 work.ofThisThread().beforeMail(name);
             }
             return call.proceed();
-        });
+        };
+        if (bean instanceof Advised advised && !advised.isFrozen()) {
+            advised.addAdvice(check); // It comes last, so that it runs on the thread that sends.
+            return bean;
+        }
+        if (!allowsSubclass(bean.getClass())) {
+            return bean;
+        }
+        ProxyFactory proxy = new ProxyFactory(bean);
+        proxy.setProxyTargetClass(true); // Spring Boot's health check asks for the class.
+        proxy.addAdvice(check);
         return proxy.getProxy(bean.getClass().getClassLoader());
     }
 

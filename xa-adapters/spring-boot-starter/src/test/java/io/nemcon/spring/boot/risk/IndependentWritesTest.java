@@ -109,8 +109,9 @@ class IndependentWritesTest {
             items.saveAndThen(1, locks::lockByAnnotation);
             items.saveAndThen(2, locks::lockByTemplate);
             items.saveAndThen(3, items::lockWithoutTransaction);
+            items.saveAndThen(4, locks.lockBehindInterface());
 
-            assertThat(rows(context)).containsExactly(1, 2, 3);
+            assertThat(rows(context)).containsExactly(1, 2, 3, 4);
             assertThat(risks(context)).isEmpty();
         });
     }
