@@ -14,6 +14,7 @@
   <description>Operators' requests to a group and their results, for the command line and the HTTP API.</description>
   <properties>
     <module.name>io.nemcon.admin</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -10,24 +10,13 @@
   <packaging>pom</packaging>
   <name>Nemcon: versions</name>
   <description>Import it, and name Nemcon's modules without a version.</description>
-  <url>${nemcon.url}</url>
+  <!-- tm/distribution/release adds the address, the SCM and the developers after the licences. -->
   <licenses>
     <license>
       <name>Apache License, Version 2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
-  <developers>
-    <developer><name>The Nemcon maintainers</name></developer>
-  </developers>
-  <scm>
-    <connection>scm:git:${nemcon.url}</connection>
-    <url>${nemcon.url}</url>
-  </scm>
-  <properties>
-    <!-- The same as in the project's parent POM. -->
-    <nemcon.url/>
-  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -47,4 +36,13 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-curator</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
 </project>

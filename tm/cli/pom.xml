@@ -12,7 +12,10 @@
   <artifactId>nemcon-cli</artifactId>
   <name>Nemcon: command line</name>
   <description>The commands of an installation.</description>
-  <properties><module.name>io.nemcon.cli</module.name></properties>
+  <properties>
+    <module.name>io.nemcon.cli</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId></dependency>

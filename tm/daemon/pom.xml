@@ -14,6 +14,7 @@
   <description>The processes of a node and of a standalone agent, with their HTTP port, API, console and metrics.</description>
   <properties>
     <module.name>io.nemcon.daemon</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <description>The commands "nemcon demo" and "nemcon sample", and the launcher that adds them to the command line.</description>
   <properties>
     <module.name>io.nemcon.demo</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <test.forks>1</test.forks>
   </properties>
 

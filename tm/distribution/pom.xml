@@ -13,6 +13,9 @@
   <packaging>pom</packaging>
   <name>Nemcon: distribution</name>
   <description>The archive that a machine with a Java and nothing else runs.</description>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency>

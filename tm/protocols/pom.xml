@@ -14,6 +14,7 @@
   <description>The ports on which a node serves the clients of ZooKeeper, Eureka and Consul.</description>
   <properties>
     <module.name>io.nemcon.protocols</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -155,4 +155,15 @@
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The native code that is unpacked into this jar. The SBOM lists only what is declared as a dependency. -->
+      <id>sbom</id>
+      <dependencies>
+        <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
+        <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -14,6 +14,7 @@
   <description>Starts databases, nodes and other processes for the demo, the torture and the benchmarks.</description>
   <properties>
     <module.name>io.nemcon.harness</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <test.forks>1</test.forks>
   </properties>
 
