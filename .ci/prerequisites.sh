@@ -2,11 +2,18 @@
 # Installs the programs that the tests need, from Debian and conda-forge, and exports where they are. It fails if one
 # cannot be installed. A variable that is already set is respected.
 
+apt_get() {
+    local sudo=()
+    [ "$(id -u)" -eq 0 ] || sudo=(sudo)
+    "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q "$@"
+}
+
 missing=()
 javac -version 2>&1 | grep -Eq '^javac (1[7-9]|[2-9][0-9])' || missing+=(openjdk-17-jdk-headless)
 command -v mvn >/dev/null || missing+=(maven)
 command -v git >/dev/null || missing+=(git)
 command -v curl >/dev/null || missing+=(curl)
+command -v gpg >/dev/null || missing+=(gnupg) # for the signatures of a release
 command -v openssl >/dev/null || missing+=(openssl)
 command -v faketime >/dev/null || missing+=(faketime) # for scheduled jobs with wrong clocks
 command -v chromium >/dev/null || missing+=(chromium fonts-dejavu-core) # for the console's test, with npm
@@ -19,10 +26,8 @@ command -v spin >/dev/null && command -v gcc >/dev/null || missing+=(spin gcc li
 /usr/bin/python3 -c 'import kazoo' 2>/dev/null || missing+=(python3 python3-kazoo)
 if [ ${#missing[@]} -gt 0 ]; then
     command -v apt-get >/dev/null || fail "install the programs of these Debian packages: ${missing[*]}"
-    sudo=()
-    [ "$(id -u)" -eq 0 ] || sudo=(sudo)
-    "${sudo[@]}" apt-get update -q
-    "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${missing[@]}"
+    apt_get update
+    apt_get install -y --no-install-recommends "${missing[@]}"
 fi
 
 # from_conda_forge VARIABLE PACKAGE PATH   Sets the variable to that path in the package, which is kept in the user's cache.

@@ -147,6 +147,7 @@ main() {
     local prefix=$1 name chosen=("${@:2}") whole=()
     case ${2-} in
         -h | --help) sed -n '2,/^[^#]/s/^# \{0,1\}//p' ".ci/${0##*/}" && return ;;
+        --list) printf '%s\n' "${stages[@]}" && return ;;
         --test) selected_tests=${3:?name the tests, such as PostgresConformanceIT} maven_options=("${@:4}") chosen=(test) ;;
         "") chosen=("${stages[@]}") && [ -z "$prefix" ] && whole=(--whole) ;;
         *) for name in "${chosen[@]}"; do
