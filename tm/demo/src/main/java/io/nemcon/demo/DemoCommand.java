@@ -117,7 +117,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        QuietLogs.ofLostConnections();
+        // On a Mac with ARM, this library warns of an emulation that its universal binaries do not need.
+        QuietLogs.ofLostConnections("io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver");
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         DemoOptions options = options(command);
         Screen screen = new Screen(
