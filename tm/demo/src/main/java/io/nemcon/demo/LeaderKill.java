@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A SIGKILL that was sent to the leader. Times are those of {@link System#currentTimeMillis}, the one clock that the
+ * The kill of the leader. Times are those of {@link System#currentTimeMillis}, the one clock that the
  * apps share with the demo.
  *
- * @param sentMs just before the signal was sent
+ * @param sentMs just before it was killed
  * @param goneMs when the process had ended
  * @param decided whether the leader decided transactions, and no database did
  */
 record LeaderKill(String node, long sentMs, long goneMs, boolean decided) {
 
     /**
-     * Returns the time from the signal to the next acknowledged commit, in milliseconds; empty if there was none.
+     * Returns the time from the kill to the next acknowledged commit, in milliseconds; empty if there was none.
      *
      * <p>If the leader decided, only a commit that was called after its process had ended counts, since that leader
      * can't have decided it. Commits that were under way, and were decided by the new leader, are acknowledged a moment

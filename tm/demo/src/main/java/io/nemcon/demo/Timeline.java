@@ -1,8 +1,10 @@
 package io.nemcon.demo;
 
 import io.nemcon.core.text.Durations;
+import io.nemcon.core.text.Plurals;
 import io.nemcon.demo.bank.AppNotes;
 import io.nemcon.fixtures.process.ChildProcess;
+import io.nemcon.fixtures.process.OperatingSystem;
 import io.nemcon.harness.Screen;
 import io.nemcon.harness.database.BankDatabases;
 import io.nemcon.harness.group.TmNodeProcess;
@@ -19,6 +21,7 @@ import java.util.Set;
 /** Kills processes while the apps work: first the leader, then an app. Used by the demo's main thread only. */
 final class Timeline {
 
+    private static final String KILL_METHOD = OperatingSystem.current().killMethod();
     private static final double LEADER_DIES_AT = 0.4;
     private static final double APP_DIES_AT = 0.65;
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
@@ -26,6 +29,12 @@ final class Timeline {
 
     /** The interval of an application's heartbeats. The first one tells a new leader which connection its session has. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
+
+    /**
+     * The time that the operating system gets to close the connections of a killed process. Wine sometimes keeps one
+     * open for ever, and the database then keeps the rows locked that its unfinished transaction has changed.
+     */
+    private static final Duration DISCONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration RESOLVE_POLL = Duration.ofMillis(10);
     private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(30);
@@ -80,10 +89,14 @@ final class Timeline {
 
     private void killLeader() throws IOException, InterruptedException {
         TmNodeProcess leader = awaitLeader();
+        long sentNs = System.nanoTime();
         long sentMs = System.currentTimeMillis();
         leader.process().kill();
         leaderKills.add(new LeaderKill(leader.name(), sentMs, System.currentTimeMillis(), leaderDecides));
-        tell("Killed the leader, " + leader.name() + " (pid " + leader.process().pid() + "), with SIGKILL.");
+        tell(
+                sinceBeginMs(sentNs),
+                "Killed the leader, " + leader.name() + " (pid "
+                        + leader.process().pid() + "), with " + KILL_METHOD + ".");
     }
 
     private TmNodeProcess awaitLeader() throws IOException, InterruptedException {
@@ -123,12 +136,18 @@ final class Timeline {
     private void killApp(TransferProcess app) throws IOException, SQLException, InterruptedException {
         long sentNs = System.nanoTime();
         app.process().kill();
-        tell("Killed the application " + app.name() + " (pid " + app.process().pid()
-                + ") with SIGKILL. It will not be restarted.");
+        long killedAtMs = sinceBeginMs(sentNs);
+        tell(
+                killedAtMs,
+                "Killed the application " + app.name() + " (pid "
+                        + app.process().pid() + ") with " + KILL_METHOD + ". It will not be restarted.");
         AppNotes notes = app.notes();
         OptionalLong resolveMs = awaitNothingLeft(app.name(), notes.sessionPrefixes(), sentNs);
         appKills.add(new AppKill(app.name(), notes.unanswered().size(), resolveMs));
-        resolveMs.ifPresent(ms -> tell("All transactions of " + app.name() + " are now committed or rolled back."));
+        resolveMs.ifPresent(ms -> tell(
+                killedAtMs + ms,
+                "All transactions of " + app.name() + " are committed or rolled back, " + Durations.exact(ms)
+                        + " after the kill."));
     }
 
     private OptionalLong awaitNothingLeft(String app, Set<String> sessionPrefixes, long sentNs)
@@ -137,9 +156,22 @@ final class Timeline {
             if (databases.nothingLeftOf(app, sessionPrefixes)) {
                 return OptionalLong.of((System.nanoTime() - sentNs) / 1_000_000);
             }
+            if (System.nanoTime() - sentNs > DISCONNECT_TIMEOUT.toNanos()) {
+                closeIdleSessions(app);
+            }
             Thread.sleep(RESOLVE_POLL.toMillis());
         }
         return OptionalLong.empty();
+    }
+
+    private void closeIdleSessions(String app) throws SQLException {
+        int closed = databases.closeIdleSessionsOf(app);
+        if (closed > 0) {
+            tell(
+                    sinceBeginMs(System.nanoTime()),
+                    "The databases still had " + Plurals.count(closed, "idle connection", "idle connections") + " from "
+                            + app + ", which the demo has closed.");
+        }
     }
 
     private void waitUntil(Duration length, double part) throws IOException, InterruptedException {
@@ -160,7 +192,12 @@ final class Timeline {
         }
     }
 
-    private void tell(String what) {
-        screen.say(String.format(Locale.ROOT, "%6.1f s   %s", (System.nanoTime() - beganNs) / 1e9, what));
+    private long sinceBeginMs(long ns) {
+        return (ns - beganNs) / 1_000_000;
+    }
+
+    /** Prints an event with the time at which it happened. On a busy machine, the line is printed much later. */
+    private void tell(long atMs, String what) {
+        screen.say(String.format(Locale.ROOT, "%6.1f s   %s", atMs / 1e3, what));
     }
 }

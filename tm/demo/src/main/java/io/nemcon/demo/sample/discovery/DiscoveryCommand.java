@@ -10,6 +10,7 @@ import io.nemcon.demo.sample.stage.SampleStage;
 import io.nemcon.demo.sample.stage.SampleTask;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.OperatingSystem;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.harness.group.TmGroup;
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class DiscoveryCommand extends SampleTask {
         callUntil(caller, directory, true, instances -> !isThere(instances, "bob"));
 
         stage.say("");
-        stage.say("Cid is killed with SIGKILL, while calls go on:");
+        stage.say("Cid is killed with " + OperatingSystem.current().killMethod() + ", while calls go on:");
         cid.kill();
         int calls = callUntil(caller, directory, true, instances -> !isThere(instances, "cid"));
         stage.say("  " + Plurals.count(calls, "call was", "calls were") + " answered before the group removed Cid, "

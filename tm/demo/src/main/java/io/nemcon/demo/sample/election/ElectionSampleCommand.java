@@ -8,6 +8,7 @@ import io.nemcon.demo.sample.stage.SampleProcess;
 import io.nemcon.demo.sample.stage.SampleStage;
 import io.nemcon.demo.sample.stage.SampleTask;
 import io.nemcon.fixtures.database.PlainSql;
+import io.nemcon.fixtures.process.OperatingSystem;
 import io.nemcon.fixtures.process.Signals;
 import io.nemcon.fixtures.process.TalkingProcess;
 import io.nemcon.harness.database.BankServer;
@@ -80,7 +81,8 @@ public final class ElectionSampleCommand extends SampleTask {
         publish(stage, first);
 
         stage.say("");
-        stage.say(first.address() + " is killed with SIGKILL:");
+        stage.say(
+                first.address() + " is killed with " + OperatingSystem.current().killMethod() + ":");
         editor(first).process().kill();
         Leader second = next(stage, first.term());
         boolean asPromised = sleep(stage, second);

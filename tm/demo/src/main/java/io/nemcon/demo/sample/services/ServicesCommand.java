@@ -5,6 +5,7 @@ import io.nemcon.demo.sample.stage.SampleStage;
 import io.nemcon.demo.sample.stage.SampleTask;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.JvmLaunch;
+import io.nemcon.fixtures.process.OperatingSystem;
 import io.nemcon.harness.database.DatabaseKind;
 import java.io.IOException;
 import java.net.URI;
@@ -104,8 +105,8 @@ public final class ServicesCommand extends SampleTask {
     private boolean killPayment(SampleStage stage, ShopProcesses shop)
             throws SQLException, IOException, InterruptedException {
         stage.say("");
-        stage.say(ORDERS + " more orders, " + AT_A_TIME
-                + " at a time. Meanwhile the payment service is killed with SIGKILL:");
+        stage.say(ORDERS + " more orders, " + AT_A_TIME + " at a time. Meanwhile the payment service is killed with "
+                + OperatingSystem.current().killMethod() + ":");
         AtomicInteger taken = new AtomicInteger();
         AtomicInteger unknown = new AtomicInteger();
         for (int first = 0; first < ORDERS; first += AT_A_TIME) {

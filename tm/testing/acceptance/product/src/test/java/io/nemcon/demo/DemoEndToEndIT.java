@@ -2,11 +2,15 @@ package io.nemcon.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.harness.CommandRun;
 import io.nemcon.harness.group.TmGroup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +51,26 @@ class DemoEndToEndIT {
         assertThat(ProcessHandle.current().children().filter(child -> !serversOfOtherTests.contains(child)))
                 .as("nothing is left running")
                 .isEmpty();
+        assertTimelineAndSummaryAgreeOnRecovery();
+    }
+
+    private void assertTimelineAndSummaryAgreeOnRecovery() {
+        long measuredMs = Long.parseLong(find("\"resolveMs\":\\[(\\d+)]", demo.out()));
+        String measured = Durations.exact(measuredMs);
+        assertThat(demo.err())
+                .contains("are committed or rolled back, " + measured + " after the kill.")
+                .contains("nothing was left in doubt " + measured + " later");
+        double killedAt = Double.parseDouble(find("([\\d.]+) s +Killed the application", demo.err()));
+        double recoveredAt = Double.parseDouble(find("([\\d.]+) s +All transactions of", demo.err()));
+        assertThat(recoveredAt - killedAt)
+                .as("seconds between the two lines, each of which is rounded to a tenth")
+                .isCloseTo(measuredMs / 1e3, Offset.offset(0.101));
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+        return matcher.group(1);
     }
 
     @Test

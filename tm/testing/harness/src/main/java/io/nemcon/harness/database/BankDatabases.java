@@ -66,6 +66,14 @@ public interface BankDatabases extends AutoCloseable {
      */
     boolean nothingLeftOf(String app, Set<String> sessionPrefixes) throws SQLException;
 
+    /**
+     * Closes the idle sessions of a killed app, as a DBA does after the loss of a machine, and returns their number. Only
+     * H2 implements this.
+     */
+    default int closeIdleSessionsOf(String app) throws SQLException {
+        return 0;
+    }
+
     @Override
     void close();
 }

@@ -136,6 +136,17 @@ public final class H2Databases implements BankDatabases {
     }
 
     @Override
+    public int closeIdleSessionsOf(String app) throws SQLException {
+        String abort = "SELECT COUNT(CASE WHEN ABORT_SESSION(SESSION_ID) THEN 1 END) FROM INFORMATION_SCHEMA.SESSIONS"
+                + " WHERE USER_NAME = ? AND EXECUTING_STATEMENT IS NULL";
+        int closed = 0;
+        for (BankDatabase database : both) {
+            closed += PlainSql.number(database.plain(), abort, userOf(app));
+        }
+        return closed;
+    }
+
+    @Override
     public void close() {
         server.stop();
         both.forEach(database -> ((JdbcConnectionPool) database.plain()).dispose());
