@@ -52,6 +52,32 @@ class LauncherIT {
                 .contains(JvmLaunch.NODE.options());
     }
 
+    /** On macOS {@code /usr/bin/java} is such a command, and Maven never ends if {@code JAVA_HOME} is {@code /usr}. */
+    @Test
+    void mavenGetsTheRealJdkIfTheJavaCommandOnlyForwardsToIt() throws Exception {
+        Path jdk = checkout.resolve("jdk");
+        script(jdk.resolve("bin/javac"), "");
+        Path bin = Files.createDirectories(checkout.resolve("usr/bin"));
+        script(bin.resolve("javac"), "");
+        script(bin.resolve("java"), "echo '    java.home = " + jdk + "' >&2; echo 'openjdk version \"17.0.1\"' >&2");
+        script(bin.resolve("mvn"), "echo \"Maven runs with $JAVA_HOME.\"; exit 1");
+        Files.delete(checkout.resolve("target/launcher/classpath"));
+
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", checkout.resolve("nemcon").toString()).redirectErrorStream(true);
+        builder.environment().remove("JAVA_HOME");
+        builder.environment().put("PATH", bin + ":" + System.getenv("PATH"));
+
+        assertThat(builder.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("Maven runs with " + jdk + ".");
+    }
+
+    private static void script(Path file, String commands) throws Exception {
+        Files.writeString(file, "#!/bin/sh\n" + commands + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
     /** Nodes of the first release ran by this script alone, and their logs take a library that is not always there. */
     @Test
     void aNodeFindsWhatReadsTheLogsOfEarlierReleases() throws Exception {
