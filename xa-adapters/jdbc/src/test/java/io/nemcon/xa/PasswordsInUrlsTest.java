@@ -39,7 +39,7 @@ class PasswordsInUrlsTest {
                 "jdbc:postgresql://127.0.0.1:no-port/orders?password=s3cret",
                 "jdbc:mariadb://127.0.0.1:PORT/orders?user=app&password=s3cret",
                 "jdbc:mariadb://app:s3cret@127.0.0.1:PORT/orders",
-                "jdbc:mariadb:sequential://127.0.0.1:PORT,127.0.0.2:PORT/orders?password=s3cret",
+                "jdbc:mariadb:sequential://127.0.0.1:PORT,localhost:PORT/orders?password=s3cret",
                 "jdbc:mariadb:no-such-mode://127.0.0.1:PORT/orders?password=s3cret",
                 "jdbc:mysql://127.0.0.1:PORT/orders?password=s3cret",
                 "jdbc:h2:tcp://127.0.0.1:PORT/orders;USER=app;PASSWORD=s3cret",

@@ -2,6 +2,7 @@ package io.nemcon.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.fixtures.process.FileModes;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.config.NodeConfig;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,7 +145,7 @@ class ConfigCommandTest {
     @Test
     void mistakesInTheFileAndSecretsThatOthersCanReadAreFound() throws Exception {
         Path secret = Files.writeString(folder.resolve("group.secret"), "correct-horse-battery\n");
-        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
+        FileModes.set(secret, "rw-r--r--");
         Path file = file(
                 node(FreePorts.find(1).get(0)),
                 "http.listen=off",
@@ -153,7 +153,9 @@ class ConfigCommandTest {
                 "security.secretFile=group.secret");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
-        assertThat(out.toString()).contains("warning  every user of this machine can read " + secret);
+        assertThat(out.toString().contains("warning  every user of this machine can read " + secret))
+                .as("%s", out)
+                .isEqualTo(FileModes.SUPPORTED);
 
         assertThat(run("check", file.toString(), "--set", "data.fodler=x")).isEqualTo(5);
         assertThat(out.toString()).contains("fault    unknown key 'data.fodler'");
@@ -164,7 +166,7 @@ class ConfigCommandTest {
         Path login = Files.writeString(folder.resolve("login"), "shop:battery staple\n");
         Path superuser = Files.writeString(folder.resolve("superuser"), "admin:paper lantern\n");
         for (Path secret : List.of(login, superuser)) {
-            Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
+            FileModes.set(secret, "rw-r--r--");
         }
         Path file = file(
                 node(FreePorts.find(1).get(0)),
@@ -174,8 +176,10 @@ class ConfigCommandTest {
                 "zookeeper.superuserFile=superuser");
 
         assertThat(run("check", file.toString())).as("%s", out).isZero();
-        assertThat(out.toString())
-                .contains("can read " + login, "can read " + superuser, "zookeeper.listen is not set");
+        assertThat(out.toString()).contains("zookeeper.listen is not set");
+        if (FileModes.SUPPORTED) {
+            assertThat(out.toString()).contains("can read " + login, "can read " + superuser);
+        }
 
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String listen = "zookeeper.listen=127.0.0.1:" + taken.getLocalPort();

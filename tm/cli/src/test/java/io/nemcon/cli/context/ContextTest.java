@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.cli.redo.RedoCommand;
+import io.nemcon.fixtures.process.FileModes;
 import io.nemcon.server.config.NodeConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -90,7 +92,7 @@ class ContextTest {
 
     private String secret(String permissions) throws Exception {
         Path secret = Files.writeString(folder.resolve("group.secret"), SECRET + "\n");
-        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString(permissions));
+        FileModes.set(secret, permissions);
         return secret.toString();
     }
 
@@ -184,8 +186,9 @@ class ContextTest {
                         ! theirs
                         test.nodes=test1:7650
                         """);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                .isEqualTo("rw-------");
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(file)).isEqualTo("rw-------");
+        }
         try (var files = Files.list(file.getParent())) {
             assertThat(files).containsExactly(file);
         }
@@ -204,6 +207,7 @@ class ContextTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the warning is about POSIX permissions")
     void aSecretThatOthersCanReadIsNotTakenIntoAContextAndWarnedAboutElsewhere() throws Exception {
         String open = secret("rw-r--r--");
 

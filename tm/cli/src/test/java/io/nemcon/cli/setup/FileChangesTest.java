@@ -3,10 +3,10 @@ package io.nemcon.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.fixtures.process.FileModes;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class FileChangesTest {
     @Test
     void everyReplacedVersionIsKeptAndTheFileKeepsItsMode() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "the first");
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r-----"));
+        FileModes.set(key, "rw-r-----");
 
         for (String text : new String[] {"second", "third"}) {
             FileChanges changes = new FileChanges(folder);
@@ -57,6 +57,8 @@ class FileChangesTest {
 
         assertThat(new Operator(folder).files())
                 .isEqualTo(Map.of("key", "third", "replaced/1/key", "the first", "replaced/2/key", "second"));
-        assertThat(Files.getPosixFilePermissions(key)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(key)).isEqualTo("rw-r-----");
+        }
     }
 }

@@ -9,12 +9,12 @@ import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.fixtures.process.FileModes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,8 +56,9 @@ class BackupFileTest {
         assertThat(read.node()).isEqualTo("tm1:7650");
         assertThat(read.release()).isEqualTo("nemcon 1");
         assertThat(read.ledger().index()).isEqualTo(7);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                .isEqualTo("rw-------");
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(file)).isEqualTo("rw-------");
+        }
         assertThat(folder.toFile().list()).containsExactly("monday");
     }
 

@@ -23,6 +23,8 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -67,6 +69,7 @@ class OutboxCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the warning is about POSIX permissions")
     void aWarningAboutThePasswordFileNamesTheCommand(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("password"), "wrong");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
