@@ -33,3 +33,37 @@ jobs:
         with:
           name: reports-${{ matrix.stage }}
           path: target/ci/${{ matrix.stage }}
+
+  # The two commands of the README, on the systems that the stages do not cover.
+  readme:
+    name: ${{ matrix.command }} on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+        command: [demo, verify]
+    steps:
+      - if: runner.os == 'Windows'
+        run: git config --global core.longpaths true
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - if: matrix.command == 'demo' && runner.os == 'Windows'
+        run: .\nemcon.cmd demo
+        shell: cmd
+      - if: matrix.command == 'demo' && runner.os == 'macOS'
+        run: /bin/bash ./nemcon demo # The system's bash 3.2, whichever one is first on the PATH.
+      - if: matrix.command == 'verify'
+        run: mvn -B -ntp verify
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.command }}-${{ matrix.os }}
+          path: |
+            **/target/*-reports
+            target/launcher*/build.log
