@@ -3,6 +3,7 @@ package io.nemcon.wire.config;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class ConfiguredPaths {
      *
      * @param file the configuration file that names it; null if another source does
      * @param isThere whether a path is the one that is meant
-     * @throws java.nio.file.InvalidPathException if it is no path
+     * @throws InvalidPathException if it is no path
      */
     static Place find(String text, @Nullable Path file, Predicate<Path> isThere) {
         Path working = Path.of("").toAbsolutePath();
@@ -36,8 +37,8 @@ final class ConfiguredPaths {
             return new Place(meant, "");
         }
         for (String spelling : new String[] {text, Spelling.plain(text)}) {
-            Path there = Path.of(spelling);
-            if (isThere.test(there)) {
+            Path there = pathOrNull(spelling);
+            if (there != null && isThere.test(there)) {
                 return new Place(
                         there,
                         "found relative to the working folder " + working + ", and not at " + meant
@@ -45,6 +46,15 @@ final class ConfiguredPaths {
             }
         }
         return new Place(meant, "");
+    }
+
+    /** On Windows, no path has quotes in it. */
+    private static @Nullable Path pathOrNull(String text) {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException noPath) {
+            return null;
+        }
     }
 
     /** Whether this is a folder with something in it. */
