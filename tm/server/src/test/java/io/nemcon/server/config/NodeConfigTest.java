@@ -63,18 +63,19 @@ class NodeConfigTest {
 
     @Test
     void everyFaultIsReportedAtOnceAndNamesItsKey() throws Exception {
+        Path missing = Path.of("/no/such/file.pem").toAbsolutePath();
         Path file = file(
                 "node.listne=127.0.0.1:7000",
                 "raft.electionTimeout=soon",
                 "group.nodes=127.0.0.1:7650,127.0.0.1:7651",
-                "security.trust=/no/such/file.pem",
+                "security.trust=" + missing.toString().replace('\\', '/'),
                 "security.clientCertificateRequired=perhaps");
         assertThatThrownBy(() -> NodeConfig.read(file, Map.of(), List.of("nonsense")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("unknown key 'node.listne'")
                 .hasMessageContaining("raft.electionTimeout=soon: a duration is a number and one of ms, s, min, h, d")
                 .hasMessageContaining("2 voters tolerate no more failures than 1")
-                .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
+                .hasMessageContaining("security.trust=" + missing + ": there is no such file")
                 .hasMessageContaining("security.clientCertificateRequired=perhaps: it must be true or false")
                 .hasMessageContaining("data.folder is not set")
                 .hasMessageContaining("--set takes key=value, not 'nonsense'");
