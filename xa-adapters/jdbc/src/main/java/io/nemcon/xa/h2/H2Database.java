@@ -121,7 +121,7 @@ final class H2Database implements AdaptedDatabase {
             return COMMON_LIMITATIONS + describeNetworkLimitations(url)
                     + " If an application is killed while the database stays open, H2 fails to roll back its prepared"
                     + " branches completely, and later transactions may fail until the server is restarted; use"
-                    + " undo mode. Only an administrator can see that the session of a lost connection has ended."
+                    + " undo mode."
                     + " The server does not force prepared branches to disk, so a power failure may lose them.";
         }
         return COMMON_LIMITATIONS

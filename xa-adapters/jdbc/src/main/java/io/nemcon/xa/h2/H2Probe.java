@@ -63,6 +63,12 @@ final class H2Probe implements Examinee {
 
     @Override
     public void write(Connection handle) throws SQLException {
+        if (settings.mode() == Mode.TWO_PHASE && !H2Session.isAdministrator(handle)) {
+            throw new SQLException(
+                    "H2 shows prepared transactions only to administrators, so this user cannot use two-phase mode;"
+                            + " run ALTER USER ... ADMIN TRUE, or use local mode or undo mode",
+                    "42501");
+        }
         execute(handle, "select 1");
     }
 

@@ -52,15 +52,19 @@ record H2Session(int id, String startTime) {
     }
 
     private static void requireAdministrator(Connection other) throws SQLException {
-        try (Statement statement = other.createStatement();
+        if (!isAdministrator(other)) {
+            throw new SQLException(
+                    "only an H2 administrator can check whether the branch's session has ended; run"
+                            + " ALTER USER ... ADMIN TRUE",
+                    "42501");
+        }
+    }
+
+    static boolean isAdministrator(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
-                        "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS" + " WHERE USER_NAME = CURRENT_USER")) {
-            if (!rows.next() || !rows.getBoolean(1)) {
-                throw new SQLException(
-                        "only an H2 administrator can check whether the branch's session has ended; run"
-                                + " ALTER USER ... ADMIN TRUE",
-                        "42501");
-            }
+                        "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER")) {
+            return rows.next() && rows.getBoolean(1);
         }
     }
 

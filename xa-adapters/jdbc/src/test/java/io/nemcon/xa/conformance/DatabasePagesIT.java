@@ -2,6 +2,7 @@ package io.nemcon.xa.conformance;
 
 import static io.nemcon.xa.conformance.ContractCase.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -91,6 +92,14 @@ class DatabasePagesIT {
         assertThat(examine("app").with(Verdict.SKIPPED))
                 .as("the check that H2 always skips")
                 .hasSize(1);
+    }
+
+    @Test
+    void userOfH2WithoutTheBlockIsToldWhatIsMissing() throws Exception {
+        startServer(DatabasePage.H2);
+
+        assertThatThrownBy(this::assertCommitsWithoutRisk)
+                .hasMessageContainingAll("only to administrators", "ALTER USER ... ADMIN TRUE");
     }
 
     /** Starts a server with the database {@code orders}, a table of the application, and the page's users. */
