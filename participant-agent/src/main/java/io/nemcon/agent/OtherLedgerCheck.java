@@ -64,8 +64,14 @@ final class OtherLedgerCheck {
     private String findSignOfOtherLedger(GroupId ownGroup) {
         try {
             String sign = resource.signOfOtherLedger(ownGroup);
-            if (sign.isEmpty()) {
+            String obstacle = resource.whyLedgersMissEachOther();
+            if (sign.isEmpty() && obstacle.isEmpty()) {
                 risks.withdraw(RISK, resource.name().value());
+            } else if (sign.isEmpty()) {
+                risks.notChecked(
+                        RISK,
+                        resource.name().value(),
+                        "another ledger shows only by the rows of its commits, because " + obstacle);
             }
             hasRun = true;
             return sign;

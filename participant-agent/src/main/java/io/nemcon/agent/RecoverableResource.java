@@ -308,6 +308,14 @@ public interface RecoverableResource extends AutoCloseable {
     }
 
     /**
+     * Says what has kept {@link #signOfOtherLedger} from leaving this ledger's signs, such as a missing privilege; empty if
+     * nothing has. Sends nothing.
+     */
+    default String whyLedgersMissEachOther() {
+        return "";
+    }
+
+    /**
      * Whether one of these branches, which are not prepared, has left a commit marker. Writes nothing. The answer false
      * proves nothing.
      */

@@ -45,6 +45,11 @@ final class InnoDbLedgerLocks {
         }
     }
 
+    /** Says why {@link #signOfOther} leaves no sign; empty if it does. */
+    String obstacle() {
+        return refused ? "the server refuses GET_LOCK" : "";
+    }
+
     /** Like {@link #signOfOther}, but takes no lock. */
     static String findOther(Connection connection, GroupId own) throws SQLException {
         String prefix = prefixOf(connection);

@@ -433,6 +433,11 @@ final class MariaDbUndoLog implements UndoLog {
     }
 
     @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerLocks.obstacle();
+    }
+
+    @Override
     public String evidenceOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
         String sign = ledgerLocks.signOfOther(connection, own);
         return sign.isEmpty()

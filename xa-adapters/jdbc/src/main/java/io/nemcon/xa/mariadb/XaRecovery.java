@@ -192,6 +192,11 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     }
 
     @Override
+    public final String whyLedgersMissEachOther() {
+        return ledgerLocks.obstacle();
+    }
+
+    @Override
     public final String statementToFinish(Listed listed, Decision decision) {
         BranchId branch = listed.branch();
         return branch == null ? "" : (decision == Decision.COMMIT ? "XA COMMIT " : "XA ROLLBACK ") + xid(branch);

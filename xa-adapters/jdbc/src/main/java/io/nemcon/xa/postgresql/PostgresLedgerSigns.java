@@ -45,6 +45,8 @@ final class PostgresLedgerSigns {
     /** Whether this process has tried to write the comment, which it does once. */
     private volatile boolean recorded;
 
+    private volatile boolean leavesNoSign;
+
     /** Leaves the signs of this ledger, and describes one of another ledger; empty if there is none. */
     String signOfOther(Connection connection, boolean pooled, GroupId own) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -53,11 +55,22 @@ final class PostgresLedgerSigns {
                 record(statement, own);
             }
             recorded = true;
-            if (!pooled && isAnotherConnected(statement, own)) {
+            boolean mayLock = !pooled && !text(statement, MAY_LOCK).isEmpty();
+            leavesNoSign =
+                    !mayLock && last.isEmpty() && text(statement, LAST_LEDGER).isEmpty();
+            if (mayLock && isAnotherConnected(statement, own)) {
                 return CONNECTED;
             }
             return describeLast(last, own);
         }
+    }
+
+    /** Says why {@link #signOfOther} has left no sign; empty if it has left one. */
+    String obstacle() {
+        return leavesNoSign
+                ? "this user can neither hold an advisory lock for its session nor create the schema " + SCHEMA
+                        + "; grant it CREATE on the database"
+                : "";
     }
 
     /** Like {@link #signOfOther}, but leaves no sign. */
@@ -93,9 +106,6 @@ final class PostgresLedgerSigns {
     }
 
     private static boolean isAnotherConnected(Statement statement, GroupId own) throws SQLException {
-        if (text(statement, MAY_LOCK).isEmpty()) {
-            return false;
-        }
         int id = lockKeyOf(own);
         statement.execute("select pg_catalog.pg_try_advisory_lock_shared(" + KEY + ", " + id + ") where not exists ("
                 + HOLDERS + " and pid = pg_catalog.pg_backend_pid())");

@@ -215,6 +215,11 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     }
 
     @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerSigns.obstacle();
+    }
+
+    @Override
     public String statementToFinish(Listed listed, Decision decision) {
         return (decision == Decision.COMMIT ? "COMMIT" : "ROLLBACK") + " PREPARED " + PostgresGid.quoted(listed.text());
     }

@@ -345,6 +345,11 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerSigns.obstacle();
+    }
+
+    @Override
     public String manualCommitSql(BranchId branch) {
         return "SELECT nemcon.mark_committed(ARRAY[decode('" + branch.gtrid() + "', 'hex')], ARRAY[decode('"
                 + HexFormat.of().formatHex(branch.bqual()) + "', 'hex')])";

@@ -280,6 +280,11 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     }
 
     @Override
+    public String whyLedgersMissEachOther() {
+        return configured.whyLedgersMissEachOther();
+    }
+
+    @Override
     public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
         return configured.hasCommittedAny(branches);
     }

@@ -182,6 +182,11 @@ public interface UndoLog {
         return "";
     }
 
+    /** See {@link io.nemcon.agent.RecoverableResource#whyLedgersMissEachOther}. */
+    default String whyLedgersMissEachOther() {
+        return "";
+    }
+
     /** Returns the SQL with which an operator commits a prepared branch, or an empty string if there is none. */
     default String manualCommitSql(BranchId branch) {
         return "";

@@ -360,6 +360,11 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     }
 
     @Override
+    public String whyLedgersMissEachOther() {
+        return undoLog.whyLedgersMissEachOther();
+    }
+
+    @Override
     public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
         return withConnection(open -> {
             for (BranchId branch : branches) {

@@ -9,6 +9,8 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
@@ -136,6 +138,29 @@ class EmbeddedLedgersIT {
                     .isNull();
         } finally {
             TestPostgres.execute(fixture.database().url(), "grant" + privilege + " to current_user");
+        }
+    }
+
+    @Test
+    void postgresUserWhoCanLeaveNoSignIsToldThatOtherLedgersAreNotChecked() throws Exception {
+        createDatabase(DatabaseAndMode.POSTGRES_TWO_PHASE);
+        String url = fixture.database().url();
+        String create = " create on database " + TestPostgres.selectValue(url, "select current_database()");
+        String lock = " execute on function pg_try_advisory_lock_shared(int4, int4)";
+        TestPostgres.execute(url, "revoke" + create + " from current_user");
+        TestPostgres.executeAsSuperuser(url, "revoke" + lock + " from public");
+        try {
+            ContractApplication application = fixture.open();
+
+            assertThat(warningAtStartUp(application)).isNull();
+            assertThat(application.nemcon().risks().list())
+                    .filteredOn(risk -> risk.kind() == RiskKind.SHARED_EMBEDDED_LEDGER)
+                    .singleElement()
+                    .satisfies(risk -> assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED))
+                    .satisfies(risk -> assertThat(risk.detail()).contains("grant it CREATE"));
+        } finally {
+            TestPostgres.executeAsSuperuser(url, "grant" + lock + " to public");
+            TestPostgres.execute(url, "grant" + create + " to current_user");
         }
     }
 
