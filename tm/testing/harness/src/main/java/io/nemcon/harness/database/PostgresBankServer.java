@@ -59,9 +59,13 @@ public final class PostgresBankServer extends StartedServer {
                 .start(folder, name);
         PostgresBankServer started = new PostgresBankServer(name, server);
         try {
+            // PostgreSQL has this role from version 15 on.
+            boolean hasRole =
+                    PlainSql.number(started.admin(), "SELECT COUNT(*) FROM pg_roles WHERE rolname = 'pg_checkpoint'")
+                            > 0;
             PlainSql.execute(
                     started.admin(),
-                    "CREATE ROLE " + USER + " LOGIN IN ROLE pg_checkpoint",
+                    "CREATE ROLE " + USER + " LOGIN" + (hasRole ? " IN ROLE pg_checkpoint" : ""),
                     "ALTER DATABASE " + DATABASE + " OWNER TO " + USER);
         } catch (SQLException e) {
             started.close();
