@@ -244,6 +244,6 @@ class ConfigCommandTest {
                         "security.secret=***");
 
         assertThat(run("show", "--effective", file.toString())).isZero();
-        assertThat(out.toString()).contains("# Defaults\n", "\ngroup.name=nemcon\n", "\noutcomes.retention=7d\n");
+        assertThat(out.toString().lines()).contains("# Defaults", "group.name=nemcon", "outcomes.retention=7d");
     }
 }

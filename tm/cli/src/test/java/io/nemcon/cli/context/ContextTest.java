@@ -203,7 +203,8 @@ class ContextTest {
 
         output("context", "set", "prod", "--trust", "pom.xml");
         assertThat(Files.readString(file))
-                .contains("prod.trust=" + Path.of("pom.xml").toAbsolutePath());
+                .contains("prod.trust="
+                        + Path.of("pom.xml").toAbsolutePath().toString().replace("\\", "\\\\"));
     }
 
     @Test

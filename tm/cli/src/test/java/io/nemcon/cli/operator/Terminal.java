@@ -36,8 +36,8 @@ final class Terminal {
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(errors))
                 .execute(all.toArray(String[]::new));
-        out = output.toString();
-        err = errors.toString();
+        out = output.toString().replace(System.lineSeparator(), "\n");
+        err = errors.toString().replace(System.lineSeparator(), "\n");
 
         return code;
     }

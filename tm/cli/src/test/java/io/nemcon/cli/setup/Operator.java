@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.cli.MainCommand;
 import io.nemcon.cli.context.UserSettings;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,7 +51,7 @@ record Operator(Path home) {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(home)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
-                files.put(home.relativize(file).toString(), Files.readString(file));
+                files.put(home.relativize(file).toString().replace(File.separatorChar, '/'), Files.readString(file));
             }
         }
         return files;

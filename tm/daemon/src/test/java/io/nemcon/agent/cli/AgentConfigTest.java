@@ -37,7 +37,7 @@ class AgentConfigTest {
                         "session.ttl=5s",
                         "resource.orders.url=jdbc:postgresql://db1/orders",
                         "resource.orders.user=recovery",
-                        "resource.orders.passwordFile=" + password,
+                        "resource.orders.passwordFile=" + password.getFileName(),
                         "resource.orders.property.sslmode=require",
                         "resource.orders.witnessSchema=nemcon",
                         "resource.stock.url=jdbc:h2:tcp://db2/stock"),
@@ -214,7 +214,8 @@ class AgentConfigTest {
                 .hasMessageContaining("health.port=70000: it must be a whole number from 1 to 65535")
                 .hasMessageContaining("health.preparedWarning=0: it must be a whole number from 1 to 100")
                 .hasMessageContaining("resource.stock.url is not set")
-                .hasMessageContaining("security.trust=/no/such/file.pem: there is no such file")
+                .hasMessageContaining(
+                        "security.trust=" + folder.resolve("/no/such/file.pem") + ": there is no such file")
                 .hasMessageContaining("no database is configured");
     }
 

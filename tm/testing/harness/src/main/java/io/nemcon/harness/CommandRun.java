@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Runs commands in this process, and keeps what the last one wrote. Used by one thread, of a test. */
+/** Runs commands in this process, and keeps what the last one wrote, with LF as the line end. Used by one thread, of a test. */
 public class CommandRun {
 
     private final Supplier<CommandLine> commandLine;
@@ -47,12 +47,12 @@ public class CommandRun {
 
     /** Returns what it wrote to standard output. */
     public final String out() {
-        return out.toString();
+        return out.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** Returns what it wrote to standard error. */
     public final String err() {
-        return err.toString();
+        return err.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** Returns what it wrote to standard output, and then what it wrote to standard error. */

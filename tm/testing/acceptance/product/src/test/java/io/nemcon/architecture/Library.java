@@ -1,5 +1,6 @@
 package io.nemcon.architecture;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ record Library(Path folder, String module, List<String> api) {
                     files.filter(one -> one.toString().endsWith(".java")).toList()) {
                 if (isPublic(file)) {
                     String name = sources.relativize(file).toString().replace(".java", "");
-                    found.add(name.replace('/', '.'));
+                    found.add(name.replace(File.separatorChar, '.'));
                 }
             }
         }

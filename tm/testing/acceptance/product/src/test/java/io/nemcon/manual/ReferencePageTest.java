@@ -8,6 +8,7 @@ import io.nemcon.demo.Launcher;
 import io.nemcon.server.raft.RaftLimits;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.xa.spi.AdapterSettings;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -260,7 +261,7 @@ class ReferencePageTest {
                     .sorted()
                     .toList()) {
                 String type =
-                        root.relativize(file).toString().replace(".java", "").replace('/', '.');
+                        root.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
                 String constant = "(?:" + COMMENT + ")?public static final \\w+ (\\w+_M(?:AX|IN)) =";
                 for (MatchResult one : find(constant, Files.readString(file)).toList()) {
                     assertThat(one.group(1))

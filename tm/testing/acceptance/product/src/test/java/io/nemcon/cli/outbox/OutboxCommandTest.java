@@ -94,7 +94,7 @@ class OutboxCommandTest {
         refuse("seq = 1");
 
         assertThat(run("list")).isZero();
-        assertThat(out.toString()).isEqualTo("1 to mails with key anna, refused 3 times: no room\n");
+        assertThat(out.toString()).isEqualToNormalizingNewlines("1 to mails with key anna, refused 3 times: no room\n");
         assertThat(err.toString()).contains("2 messages are waiting for delivery, 1 of them was refused");
         assertThat(run("list", "--output", "json")).isZero();
         assertThat(out.toString()).contains("\"waiting\":2", "\"message\":1", "\"failure\":\"no room\"");
@@ -103,7 +103,7 @@ class OutboxCommandTest {
         assertThat(run("drop", "--message", "2")).isEqualTo(1);
         assertThat(err.toString()).contains("message 2 was not refused");
         assertThat(run("drop", "--message", "1", "--output", "json")).isZero();
-        assertThat(out.toString()).isEqualTo("{\"dropped\":1}\n");
+        assertThat(out.toString()).isEqualToNormalizingNewlines("{\"dropped\":1}\n");
 
         refuse("seq = 2");
         assertThat(run("retry")).isZero();
@@ -123,7 +123,8 @@ class OutboxCommandTest {
         }
         refuse("seq <= 2");
         assertThat(run("list")).isZero();
-        assertThat(err.toString()).contains("1 message of shop\n", "2 messages without an owner");
+        assertThat(err.toString())
+                .contains("1 message of shop" + System.lineSeparator(), "2 messages without an owner");
         assertThat(run("retry", "--owner", "shop2")).isZero();
         assertThat(err.toString()).contains("1 message retried");
 
@@ -132,7 +133,7 @@ class OutboxCommandTest {
         assertThat(run("move", "--from", "nobody", "--to", "store")).isEqualTo(1);
         assertThat(run("move", "--from", "shop", "--to", "store", "--output", "json"))
                 .isZero();
-        assertThat(out.toString()).isEqualTo("{\"moved\":1}\n");
+        assertThat(out.toString()).isEqualToNormalizingNewlines("{\"moved\":1}\n");
         assertThat(run("move", "--unowned", "--topic", "mails", "--to", "store"))
                 .isZero();
 
@@ -155,7 +156,8 @@ class OutboxCommandTest {
 
         assertThat(run("retry")).isZero();
         assertThat(run("list")).isZero();
-        assertThat(out.toString()).isEqualTo("1 to mails with key anna, scheduled for " + tomorrow + "\n");
+        assertThat(out.toString())
+                .isEqualToNormalizingNewlines("1 to mails with key anna, scheduled for " + tomorrow + "\n");
         assertThat(run("drop", "--message", "1")).isZero();
     }
 }
