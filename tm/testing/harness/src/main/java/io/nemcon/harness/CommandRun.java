@@ -30,6 +30,7 @@ public class CommandRun {
         err = new StringWriter();
         return commandLine
                 .get()
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(Stream.concat(Stream.of(arguments), options.stream()).toArray(String[]::new));
