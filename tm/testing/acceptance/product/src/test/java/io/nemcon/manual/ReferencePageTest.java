@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -203,7 +204,7 @@ class ReferencePageTest {
     private static List<Setting> keys(String command) {
         CommandLine help = Launcher.commandLine().getSubcommands().get(command);
         help.setUsageHelpWidth(1_000);
-        return KEY.matcher(help.getUsageMessage())
+        return KEY.matcher(help.getUsageMessage(CommandLine.Help.Ansi.OFF).replace(System.lineSeparator(), "\n"))
                 .results()
                 .map(key ->
                         setting(key.group(1), key.group(2), key.group(3).strip().replaceAll("\\s+", " ")))
@@ -258,7 +259,7 @@ class ReferencePageTest {
         Path root = CHECKOUT.resolve("tm/core/src/main/java");
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".java"))
-                    .sorted()
+                    .sorted(Comparator.comparing(one -> one.toString().replace(File.separatorChar, '/')))
                     .toList()) {
                 String type =
                         root.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
