@@ -40,8 +40,6 @@ jobs:
           java-version: 17
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      - if: matrix.stage == 'windows'
-        run: sudo apt-get update -q && sudo apt-get install -y -q --no-install-recommends wine wine64
       - run: .ci/release ${{ matrix.stage }}
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v4
