@@ -5,6 +5,7 @@ import io.nemcon.client.context.Propagation;
 import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.transaction.Status;
@@ -95,6 +96,21 @@ public final class IndependentWork {
         };
     }
 
+    /**
+     * Called before a task that always does the same work, such as one method, is handed over. If an earlier run has
+     * been refused, this stops the calling thread's transaction while that can still roll back.
+     *
+     * @throws RiskRefusedException if the task must not be handed over
+     */
+    public void beforeRepeatedTask(String subject) {
+        Risk known = risks.refused(RiskKind.WORK_ON_OTHER_THREAD, subject);
+        Transaction submitter = transactionOfThread();
+        if (known != null && submitter != null && mayRollBackWork(submitter)) {
+            markForRollback(submitter, known.message());
+            throw new RiskRefusedException(known);
+        }
+    }
+
     /** Returns null if the task runs in the transaction, as it does when a full executor lets its caller run it. */
     private @Nullable HandedTask begin(String subject, Transaction submitter) {
         return submitter.equals(transactionOfThread())
@@ -132,7 +148,7 @@ public final class IndependentWork {
         try {
             TransactionControl.of(transaction).setRollbackOnlyAfterFailedCall(reason);
         } catch (IllegalStateException itsEndHasBegun) {
-            LOG.warn("{} has ended before some of its work was refused: {}", transaction, reason);
+            LOG.debug("{} has ended before a risk of its work was found: {}", transaction, reason);
         }
     }
 
@@ -189,12 +205,14 @@ public final class IndependentWork {
             try {
                 risks.check(RiskKind.UNDECLARED_SERVICE, service, service + " is called in a transaction, " + finding);
             } catch (RiskRefusedException refused) {
-                String reason = String.valueOf(refused.getMessage());
-                markForRollback(caller, reason);
-                if (task != null && !task.submitter().equals(caller)) {
-                    markForRollback(task.submitter(), reason);
+                boolean stopsSubmitter = task != null && task.rollBackSubmitter(refused);
+                if (task == null || !task.submitter().equals(caller)) {
+                    markForRollback(caller, String.valueOf(refused.getMessage()));
+                    throw refused;
                 }
-                throw refused;
+                if (stopsSubmitter) {
+                    throw refused;
+                }
             }
         }
 

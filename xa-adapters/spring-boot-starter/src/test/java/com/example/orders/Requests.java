@@ -4,6 +4,7 @@ import com.example.library.Locks;
 import java.io.IOException;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -42,6 +43,12 @@ public class Requests {
     public void autoCommit() {
         items.insert(1);
         throw new IllegalStateException("the second step has failed");
+    }
+
+    @PostMapping("/errorStatus")
+    public ResponseEntity<Void> errorStatus() {
+        ignoringFailure(this::autoCommit);
+        return ResponseEntity.internalServerError().build();
     }
 
     @PostMapping("/handledByAdvice")

@@ -2,6 +2,8 @@ package io.nemcon.client.internal;
 
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;
 import java.util.function.Consumer;
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a task that a transaction has handed to another thread. The task's writes are a risk, unless it has
  * resumed or joined that transaction. A refused write also marks the submitting transaction for rollback, because
- * nobody may read the task's exception. Thread-safe, but only the thread that runs the task closes it.
+ * nobody may read the task's exception. If it is too late for that, the write is only reported, because refusing it would
+ * leave the work half done. Thread-safe, but only the thread that runs the task closes it.
  */
 public final class HandedTask implements AutoCloseable {
 
@@ -74,8 +77,27 @@ public final class HandedTask implements AutoCloseable {
         try {
             risks.checkStatement(KIND, subject, detail(work));
         } catch (SQLException refused) {
-            rollbackMarker.accept(String.valueOf(refused.getMessage()));
-            throw refused;
+            if (rollBackSubmitter(refused)) {
+                throw refused;
+            }
+        }
+    }
+
+    /** Marks the submitting transaction for rollback. Returns false if it commits nevertheless, or may have committed. */
+    public boolean rollBackSubmitter(Exception refusal) {
+        rollbackMarker.accept(String.valueOf(refusal.getMessage()));
+        return isSubmitterRollingBack();
+    }
+
+    /** Whether the submitting transaction has rolled back, or can only do that. */
+    public boolean isSubmitterRollingBack() {
+        try {
+            int status = submitter.getStatus();
+            return status == Status.STATUS_MARKED_ROLLBACK
+                    || status == Status.STATUS_ROLLING_BACK
+                    || status == Status.STATUS_ROLLEDBACK;
+        } catch (SystemException broken) {
+            throw new IllegalStateException("the status of " + submitter + " could not be determined", broken);
         }
     }
 
@@ -91,8 +113,9 @@ public final class HandedTask implements AutoCloseable {
                     subject,
                     detail("calls " + service + ". To include that call, wrap the task with CalledServices.handOff()"));
         } catch (RiskRefusedException refused) {
-            rollbackMarker.accept(String.valueOf(refused.getMessage()));
-            throw refused;
+            if (rollBackSubmitter(refused)) {
+                throw refused;
+            }
         }
     }
 

@@ -22,7 +22,8 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private static final String ACTIVE_TRANSACTION = "25001";
 
     private static final String NOT_ONES_OWN = "; if a library makes this call, run the library outside the"
-            + " transaction, with @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume()";
+            + " transaction, with @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume(). Its writes"
+            + " then survive a rollback, which is the risk independent-write. In your own code, remove the call";
 
     private volatile WorkGate gate;
     private volatile Connection target;

@@ -5,11 +5,10 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.method.HandlerMethod;
 
@@ -32,9 +31,6 @@ public record FailedRequests(PartialCommits commits) implements Filter {
             "org.apache.catalina.connector.ClientAbortException",
             "org.eclipse.jetty.io.EofException");
 
-    /** A chain of causes can be circular. */
-    private static final int CAUSES_MAX = 32;
-
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
@@ -48,19 +44,17 @@ public record FailedRequests(PartialCommits commits) implements Filter {
             thrown = failed instanceof ServletException && failed.getCause() != null ? failed.getCause() : failed;
             throw failed;
         } finally {
-            commits.end(owner, handlerOf(request), failureOfHandler(thrown));
+            commits.end(owner, handlerOf(request), endingOf(thrown, response));
         }
     }
 
-    private static List<Throwable> failureOfHandler(@Nullable Throwable thrown) {
-        List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .toList();
-        return causes.stream()
+    private static Ending endingOf(@Nullable Throwable thrown, ServletResponse response) {
+        Ending ending = new Ending(thrown, response instanceof HttpServletResponse http ? http.getStatus() : 0, false);
+        return ending.causes().stream()
                         .anyMatch(
                                 cause -> DISCONNECTED.contains(cause.getClass().getName()))
-                ? List.of()
-                : causes;
+                ? Ending.NORMAL
+                : ending;
     }
 
     private static @Nullable String handlerOf(ServletRequest request) {

@@ -1,23 +1,31 @@
 package io.nemcon.spring.boot.risk;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.spring.boot.code.ApplicationPackages;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.util.ClassUtils;
 
 /**
- * Reports {@link Work} of the application that has committed in part. Outside of a web request, each transaction with
+ * Reports {@link Work} of the application that has committed in part. Outside of a web request or an {@code @Async} method, each transaction with
  * its callbacks is one piece of work. Nothing here refuses or throws. Thread-safe.
  */
 public final class PartialCommits {
+    private static final Logger LOG = LoggerFactory.getLogger(Risks.class);
+
     private final RiskRegistry risks;
     private final TransactionManager transactions;
     private final ApplicationPackages application;
@@ -51,19 +59,45 @@ public final class PartialCommits {
      * Ends the calling thread's work, if this owner has begun it.
      *
      * @param handler null to name the method that has committed first
-     * @param causes the exception with which the work has ended, and its causes
+     * @param ending how the work has ended
      */
     @SuppressWarnings("ReferenceEquality") // The owner is an identity.
-    void end(Object owner, @Nullable String handler, List<Throwable> causes) {
+    void end(Object owner, @Nullable String handler, Ending ending) {
         Work work = ofThread.get();
         if (work == null || work.owner != owner) {
             return;
         }
         ofThread.remove();
-        String partial = work.describeIfPartial(causes);
+        String partial = work.describeIfPartial(ending);
         String subject = handler != null ? handler : work.firstMethod();
         if (partial != null && subject != null) {
-            risks.report(RiskKind.PARTIAL_COMMIT, subject, "a call of " + subject + " " + partial);
+            report(subject, "a call of " + subject + " " + partial);
+        }
+    }
+
+    /** The list names a subject once, but each further call has left other data to look at. */
+    private void report(String subject, String detail) {
+        boolean isListed = !risks.isWorthChecking(RiskKind.PARTIAL_COMMIT, subject);
+        Risk risk = risks.report(RiskKind.PARTIAL_COMMIT, subject, detail);
+        if (isListed && risk.needsAttention()) {
+            LOG.warn("{} again: {}", RiskKind.PARTIAL_COMMIT.id(), detail);
+        }
+    }
+
+    /** Runs an {@code @Async} method, on its executor's thread, as one piece of work. */
+    public @Nullable Object runAsyncMethod(MethodInvocation call) throws Throwable {
+        begin(call, () -> false);
+        Throwable thrown = null;
+        try {
+            return call.proceed();
+        } catch (Exception | Error failed) {
+            thrown = failed;
+            throw failed;
+        } finally {
+            HandedTask task = HandedTask.ofThread(risks);
+            boolean callerCannotKnow =
+                    call.getMethod().getReturnType() == void.class && task != null && !task.isSubmitterRollingBack();
+            end(call, ClassUtils.getQualifiedMethodName(call.getMethod()), new Ending(thrown, 0, callerCannotKnow));
         }
     }
 
@@ -101,7 +135,7 @@ public final class PartialCommits {
 
     /** Called when the callbacks of a transaction of Spring have run. */
     public void afterCallbacks(Object scope) {
-        end(scope, null, List.of());
+        end(scope, null, Ending.NORMAL);
     }
 
     /** Called when a method's rules say that its transaction commits despite this exception. */

@@ -5,7 +5,9 @@ import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.sql.SQLException;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class TransactionalMethods {
     private final RiskRegistry risks;
     private final BooleanSupplier hasLockedMethods;
     private final AwaitedTasks tasks = new AwaitedTasks();
+    private final LambdasOnOtherThreads lambdas = new LambdasOnOtherThreads();
     private final HeldMonitors monitors = new HeldMonitors();
     private final Map<String, BeanLocks> beanLocks = new ConcurrentHashMap<>();
     private final Sampler looksForTransactions;
@@ -54,6 +57,10 @@ public final class TransactionalMethods {
     public void onOutermostBegin() {
         Suspicion suspicion = findMissingTransaction(true);
         tasks.onBegin();
+        Transaction transaction = Transactions.ofThread(nemcon.transactionManager());
+        if (transaction != null && risks.policy() == RiskPolicy.REFUSE) {
+            lambdas.onBegin(transaction);
+        }
         State state = suspicion == null ? null : state();
         if (state != null) {
             state.suspicion = suspicion;
@@ -63,6 +70,7 @@ public final class TransactionalMethods {
     /** Called when the transaction of {@link #onOutermostBegin} has ended. */
     public void onOutermostEnd() {
         tasks.onEnd();
+        lambdas.onEnd();
     }
 
     /**
@@ -75,6 +83,7 @@ public final class TransactionalMethods {
         if (state == null) {
             return;
         }
+        noteMethod(state, method);
         int dot = method.lastIndexOf('.');
         if (dot < 0 || BeanLocks.isOfLibrary(method) || !risks.isWorthChecking(RiskKind.LOCK_RELEASED_EARLY, method)) {
             state.locks = null;
@@ -93,6 +102,7 @@ public final class TransactionalMethods {
         if (state == null) {
             return;
         }
+        noteMethod(state, method);
         boolean mayLook = looksForLocks.mayLook();
         if (mayLook && state.suspicion == null && hasLockedMethods.getAsBoolean()) {
             state.suspicion = TransactionalFrames.findMissingLock();
@@ -100,6 +110,13 @@ public final class TransactionalMethods {
         MethodLocks locks = state.locks;
         if (locks != null && locks.isOfCallingThread()) {
             locks.onInnerMethod(method, mayLook);
+        }
+    }
+
+    private void noteMethod(State state, String method) {
+        Suspicion refusedBefore = lambdas.onMethod(method);
+        if (refusedBefore != null) {
+            state.suspicion = refusedBefore;
         }
     }
 
@@ -161,10 +178,20 @@ public final class TransactionalMethods {
     }
 
     private void check(@Nullable Suspicion suspicion) throws SQLException {
-        // A task of a watched executor is reported under that executor's name.
-        if (suspicion != null
-                && !(suspicion.kind() == RiskKind.WORK_ON_OTHER_THREAD && HandedTask.ofThread(risks) != null)) {
+        if (suspicion == null) {
+            return;
+        }
+        boolean onOtherThread = suspicion.kind() == RiskKind.WORK_ON_OTHER_THREAD;
+        if (onOtherThread && HandedTask.ofThread(risks) != null) {
+            return; // A task of a watched executor is reported under that executor's name.
+        }
+        try {
             risks.checkStatement(suspicion.kind(), suspicion.subject(), suspicion.detail());
+        } catch (SQLException refused) {
+            // If the lambda's transaction has committed already, a refusal would leave the work half done.
+            if (!onOtherThread || lambdas.rollBackCallers(suspicion, refused) || tasks.find() != null) {
+                throw refused;
+            }
         }
     }
 

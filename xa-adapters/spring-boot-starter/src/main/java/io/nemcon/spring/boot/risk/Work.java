@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has committed and what has failed in one web request, or in one transaction with its callbacks. A failure is
+ * What has committed and what has failed in one web request, one asynchronous method, or one transaction with its callbacks. A failure is
  * forgotten when the same method succeeds, because that is a retry. Used by one thread.
  */
 final class Work {
@@ -118,17 +118,17 @@ final class Work {
         return firstMethod;
     }
 
-    /**
-     * Says what has committed and what has failed afterwards; null unless there are both.
-     *
-     * @param causes the exception with which the work has ended, and its causes
-     */
+    /** Says what has committed and what has failed afterwards; null unless there are both. */
     @Nullable
-    String describeIfPartial(List<Throwable> causes) {
+    String describeIfPartial(Ending ending) {
         noteEndedTransactions();
+        if (ending.callerCommits() && failedFirst != null) {
+            return "has failed in " + failedFirst + ", and the transaction that has called it does not roll back";
+        }
         List<String> failed = new ArrayList<>(failures.values());
-        if (!causes.isEmpty() && failedFirst == null && causes.stream().noneMatch(intended::contains)) {
-            failed.add("the handler has thrown " + causes.get(0).getClass().getName());
+        String last = ending.describeFailure();
+        if (last != null && failedFirst == null && ending.causes().stream().noneMatch(intended::contains)) {
+            failed.add("it " + last);
         }
         return committed.isEmpty() || failed.isEmpty()
                 ? null

@@ -4,6 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.IndependentWork;
+import io.nemcon.spring.boot.risk.PartialCommits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -16,6 +17,7 @@ final class DeferredChecks implements SmartInitializingSingleton {
 
     private final BeanFactory beans;
     private volatile @Nullable IndependentWork work;
+    private volatile @Nullable PartialCommits partialCommits;
 
     DeferredChecks(BeanFactory beans) {
         this.beans = beans;
@@ -24,6 +26,13 @@ final class DeferredChecks implements SmartInitializingSingleton {
     @Override
     public void afterSingletonsInstantiated() {
         work = beans.getBean(IndependentWork.class);
+        partialCommits = beans.getBeanProvider(PartialCommits.class).getIfAvailable();
+    }
+
+    /** Returns null during start-up. */
+    @Nullable
+    PartialCommits partialCommits() {
+        return partialCommits;
     }
 
     /** Returns null during start-up, and if the calling thread works for no transaction. */

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.services.IndependentWork;
+import io.nemcon.spring.boot.risk.PartialCommits;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.Callable;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -16,7 +17,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Checks the writes and calls of {@code @Async} methods that a transaction calls, whichever executor runs them. One
- * interceptor runs before Spring's, on the caller's thread, and one after it, on the executor's. This post-processor has
+ * interceptor runs before Spring's, on the caller's thread, and two after it, on the executor's. This post-processor has
  * no order, so that it follows the one that creates the proxies. Thread-safe.
  */
 final class ReportingAsyncMethods implements BeanPostProcessor {
@@ -39,6 +40,8 @@ final class ReportingAsyncMethods implements BeanPostProcessor {
             if (advisors[index] instanceof AsyncAnnotationAdvisor async) {
                 MethodInterceptor before = this::onCallersThread;
                 MethodInterceptor after = ReportingAsyncMethods::onExecutorsThread;
+                MethodInterceptor last = this::asOnePieceOfWork;
+                proxy.addAdvisor(index + 1, new DefaultPointcutAdvisor(async.getPointcut(), last));
                 proxy.addAdvisor(index + 1, new DefaultPointcutAdvisor(async.getPointcut(), after));
                 proxy.addAdvisor(index, new DefaultPointcutAdvisor(async.getPointcut(), before));
             }
@@ -50,6 +53,7 @@ final class ReportingAsyncMethods implements BeanPostProcessor {
         IndependentWork work = checks.inTransaction();
         if (work != null && call instanceof ProxyMethodInvocation shared) {
             String method = ClassUtils.getQualifiedMethodName(call.getMethod());
+            work.beforeRepeatedTask(method);
             Callable<@Nullable Object> rest = () -> proceed(call);
             shared.setUserAttribute(CHECKED_CALL, work.watching(method, rest));
         }
@@ -61,6 +65,11 @@ final class ReportingAsyncMethods implements BeanPostProcessor {
                         && shared.getUserAttribute(CHECKED_CALL) instanceof Callable<?> checked
                 ? checked.call()
                 : call.proceed();
+    }
+
+    private @Nullable Object asOnePieceOfWork(MethodInvocation call) throws Throwable {
+        PartialCommits commits = checks.partialCommits();
+        return commits == null ? call.proceed() : commits.runAsyncMethod(call);
     }
 
     private static @Nullable Object proceed(MethodInvocation call) throws Exception {

@@ -14,9 +14,13 @@ import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.dao.DataAccessException;
 import org.springframework.test.web.servlet.MockMvc;
@@ -51,6 +55,7 @@ class PartialCommitsTest {
         "twoTransactions, warn, 500, has committed the transaction of com.example.orders.Items.save",
         "autoCommit, refuse, 500, has committed a write of com.example.orders.Items.insert",
         "handledByAdvice, refuse, 200, has thrown java.lang.UnsupportedOperationException",
+        "errorStatus, refuse, 500, has answered with the status 500",
         "caughtRollback, refuse, 200, Items.reject has rolled back",
         "caughtWrite, refuse, 200, has failed with SQLSTATE 23513",
         "failedListener, refuse, 200, Items.onSaved has rolled back"
@@ -67,6 +72,21 @@ class PartialCommitsTest {
             assertThat(risks(context).get(0).detail()).contains(detail);
             assertThat(send(context, handler)).isEqualTo(status);
             assertThat(rows(context)).startsWith(1, 1);
+        });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void eachDamagedRequestIsLoggedButTheRemedyOnlyOnce(CapturedOutput log) {
+        OrdersApplication.with("nemcon.risks=refuse").run(context -> {
+            for (int i = 0; i < 3; i++) {
+                send(context, "autoCommit");
+            }
+
+            assertThat(log.getAll().lines().filter(line -> line.contains("has committed a write")))
+                    .hasSize(3)
+                    .filteredOn(line -> line.contains("risks.md"))
+                    .hasSize(1);
         });
     }
 
