@@ -43,8 +43,8 @@ final class Contract {
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,
             "A commit inside a stored procedure",
-            "A stored procedure can still commit. If the transaction then rolls back, or its one-phase commit is not"
-                    + " answered, [an incident reports that](../internals/databases.md#hidden-commits).");
+            "A stored procedure [can still commit](../reference/risks.md#implicit-commit), unless `refuse` finds that in"
+                    + " its text. If the transaction then rolls back, or its one-phase commit is not answered, [an incident reports that](../internals/databases.md#hidden-commits).");
 
     private static final Entry LOCK_WAITS_NOT_VISIBLE = new Entry(
             Status.IMPOSSIBLE,
@@ -67,7 +67,8 @@ final class Contract {
     private static final Entry LAST_SECONDS_UNCOVERED = new Entry(
             Status.HOLDS,
             "",
-            "A loss of only the last two seconds of work goes unnoticed, because H2's branches leave no commit marker.");
+            "A loss of only the last two seconds of work [goes unnoticed](../reference/risks.md#limits), because"
+                    + " H2's branches leave no commit marker.");
 
     private static final Entry NO_NETWORK =
             new Entry(Status.NOT_APPLICABLE, "", "An embedded database has no network connection.");
