@@ -76,7 +76,9 @@ class LocalConformanceIT {
 
                 @Override
                 public String lastResourceCommitText() {
-                    return "COMMIT";
+                    // Connector/J 8.0 sends the command in lower case.
+                    String driver = com.mysql.cj.jdbc.Driver.class.getPackage().getImplementationVersion();
+                    return driver.startsWith("8.0.") ? "commit" : "COMMIT";
                 }
 
                 @Override

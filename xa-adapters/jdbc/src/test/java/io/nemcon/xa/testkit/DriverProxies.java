@@ -5,6 +5,7 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -21,7 +22,6 @@ import javax.transaction.xa.XAResource;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.client.Client;
 import org.mariadb.jdbc.client.impl.StandardClient;
-import org.mariadb.jdbc.client.util.ClosableLock;
 import org.mariadb.jdbc.message.ClientMessage;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
@@ -99,10 +99,20 @@ public final class DriverProxies {
 
     /** Opens a real connection whose protocol client injects the fault. */
     public static Connection connectToMariaDb(String url, DriverFault fault) throws SQLException {
-        Configuration configuration = Configuration.parse(url);
-        ClosableLock lock = new ClosableLock();
-        Client real =
-                new StandardClient(configuration, configuration.addresses().get(0), lock, false);
+        try {
+            return connectToMariaDb(Configuration.parse(url), fault);
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e);
+        }
+    }
+
+    /** Calls the constructors by reflection, because the type of their lock depends on the driver's version. */
+    private static Connection connectToMariaDb(Configuration configuration, DriverFault fault)
+            throws ReflectiveOperationException {
+        Constructor<?> newConnection = org.mariadb.jdbc.Connection.class.getConstructors()[0];
+        Object lock = newConnection.getParameterTypes()[1].getConstructor().newInstance();
+        Object real = StandardClient.class.getConstructors()[0].newInstance(
+                configuration, configuration.addresses().get(0), lock, false);
         Client faultyClient = proxy(Client.class, (method, args) -> {
             DriverFault.DriverCall realCall = () -> invokeReal(real, method, args);
             boolean command = method.getName().startsWith("execute") && args[0] instanceof ClientMessage;
@@ -110,7 +120,7 @@ public final class DriverProxies {
                     ? fault.intercept(String.valueOf(((ClientMessage) args[0]).description()), realCall)
                     : realCall.run();
         });
-        return new org.mariadb.jdbc.Connection(configuration, lock, faultyClient);
+        return (Connection) newConnection.newInstance(configuration, lock, faultyClient);
     }
 
     // ---- MySQL

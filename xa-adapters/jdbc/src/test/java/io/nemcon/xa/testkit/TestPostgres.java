@@ -1,11 +1,14 @@
 package io.nemcon.xa.testkit;
 
+import static org.awaitility.Awaitility.await;
+
 import io.nemcon.fixtures.database.PostgresServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -145,11 +148,13 @@ public final class TestPostgres {
         return session;
     }
 
-    /** Terminates the backend of a session that {@link #sessionOf} has named. */
+    /** Terminates the backend of a session that {@link #sessionOf} has named, and waits until it has ended. */
     public static void kill(String session) throws SQLException {
-        selectValue(
-                adminUrl("postgres", port()),
-                "select pg_terminate_backend(" + BACKEND_PID_BY_SESSION.getOrDefault(session, session) + ", 30000)");
+        String url = adminUrl("postgres", port());
+        String pid = BACKEND_PID_BY_SESSION.getOrDefault(session, session);
+        // The function can wait by itself only from PostgreSQL 14 on. It returns false if there is no such process.
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> selectValue(url, "select pg_terminate_backend(" + pid + ")"), "f"::equals);
     }
 
     /** Crashes the server: one backend dies by SIGKILL, the rest with it, and then it recovers from its log. */
