@@ -3,7 +3,7 @@
 # What the stages "oldest" and "newest" of .ci/release do: conformance and contract tests with other versions of the
 # servers and drivers than those of a plain build.
 
-versions_tests=({Postgres,PostgresUndo,MySql,MariaDb,MariaDbUndo,Local}ConformanceIT ContractIT)
+versions_tests=({Postgres,PostgresUndo,MySql,MariaDb,MariaDbUndo,Local}ConformanceIT ContractIT BorrowedConnectionIT)
 
 # unpack_mariadb SERIES   Sets mariadb_home to the system's MariaDB package, which has to be of that series. It is
 # unpacked into the user's cache, because installing it would remove an installed MySQL.

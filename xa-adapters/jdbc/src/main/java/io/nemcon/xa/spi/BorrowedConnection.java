@@ -1,8 +1,10 @@
 package io.nemcon.xa.spi;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.internal.DriverConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +15,9 @@ import org.slf4j.LoggerFactory;
 public final class BorrowedConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnection.class);
+
+    /** The head start of the driver's abort, which kills the server's session unless the socket has failed before. */
+    private static final long ABORT_GRACE_PERIOD_MS = 500;
 
     private final ConnectionPool pool;
     private final Connection connection;
@@ -112,7 +117,11 @@ public final class BorrowedConnection {
         }
         try {
             Connection physical = connection.unwrap(Connection.class);
+            AutoCloseable socket = socketThatAbortLeavesOpen(physical);
             Connecting.inBackground(() -> abort(physical)); // Some drivers wait for the call even then.
+            if (socket != null) {
+                Connecting.inBackground(() -> closeAfterGracePeriod(socket));
+            }
         } catch (SQLException closed) {
             LOG.debug("{}: a connection was closed before it could be aborted", pool.name(), closed);
         }
@@ -123,6 +132,30 @@ public final class BorrowedConnection {
             physical.abort(Runnable::run);
         } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
             LOG.debug("{}: a connection could not be aborted", pool.name(), unsupported);
+        }
+    }
+
+    /** Returns null unless the driver needs this help. Has to be called before the connection is aborted or evicted. */
+    private @Nullable AutoCloseable socketThatAbortLeavesOpen(Connection physical) {
+        Connection driver = DriverConnections.unwrapFully(physical);
+        if (!driver.getClass().getName().startsWith("org.mariadb.")) {
+            return null;
+        }
+        try {
+            return MariaDbSocket.of(driver);
+        } catch (SQLException | RuntimeException | LinkageError unavailable) {
+            LOG.debug("{}: the socket of a connection was not found", pool.name(), unavailable);
+            return null;
+        }
+    }
+
+    private void closeAfterGracePeriod(AutoCloseable socket) {
+        try (socket) {
+            Thread.sleep(ABORT_GRACE_PERIOD_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception | LinkageError broken) {
+            LOG.debug("{}: the socket of an aborted connection could not be closed", pool.name(), broken);
         }
     }
 
