@@ -54,7 +54,7 @@ class LockCommandsTest {
 
         assertThat(run("lock", "list")).isZero();
         assertThat(terminal.out.lines().skip(1).map(line -> withoutAge(line).replaceAll(" +", " ")))
-                .containsExactly("shop held N ms 1 1 account:42", "shop held N ms 1 0 pool");
+                .containsExactly("shop held AGE 1 1 account:42", "shop held AGE 1 0 pool");
         assertThat(run("lock", "list", "--prefix", "p", "--output", "json")).isZero();
         assertThat(terminal.out)
                 .startsWith("{\"locks\":[{\"lock\":\"pool\",\"permits\":5,")
@@ -62,9 +62,9 @@ class LockCommandsTest {
 
         assertThat(run("lock", "show", "account:42")).isZero();
         assertThat(withoutAge(terminal.out))
-                .contains("holder      shop, session " + node.app + ", exclusive, held for N ms, fencing token")
+                .contains("holder      shop, session " + node.app + ", exclusive, held for AGE, fencing token")
                 .contains("10.0.0.7")
-                .contains("waiter      shop, session " + node.app + ", exclusive, waiting for N ms");
+                .contains("waiter      shop, session " + node.app + ", exclusive, waiting for AGE");
         assertThat(run("lock", "show", "account")).isEqualTo(ExitCodes.FAILED);
         assertThat(terminal.err).contains("nobody holds lock account, and nobody waits for it");
     }
@@ -113,8 +113,8 @@ class LockCommandsTest {
         assertThat(terminal.out).contains("\"election\":\"mailer\",\"leader\":\"shop\",\"address\":\"10.0.0.7:80\"");
     }
 
-    /** Replaces the ages of holders and waiters, which are below a second and differ from run to run. */
+    /** Replaces the ages of holders and waiters, whose numbers and units differ from run to run. */
     private static String withoutAge(String text) {
-        return text.replaceAll("\\d+ ms", "N ms");
+        return text.replaceAll("\\b\\d+ (ms|s|min)\\b", "AGE");
     }
 }
