@@ -43,6 +43,7 @@ import picocli.CommandLine.Command;
         description = "A highly available distributed transaction coordinator for JDBC.",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
+        preprocessor = SubcommandVersions.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ServerCommand.class,
