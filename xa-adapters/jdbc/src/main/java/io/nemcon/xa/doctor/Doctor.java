@@ -134,7 +134,9 @@ public final class Doctor {
                         new ArrayList<>(new Trial(settings, probe, database, ConnectionPool.of(pool), timeLeft).run());
                 DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
                 if (waits != null && timeLeft.millis() > 0) {
-                    waits.check(settings.mode()).ifPresent(found::add);
+                    waits.check(settings.mode())
+                            .map(Doctor::forApplicationsOnly)
+                            .ifPresent(found::add);
                 }
                 try (Connection connection = pool.getConnection()) {
                     ServerTimeouts.check(connection, !(adapter instanceof VendorAdapter))
@@ -146,6 +148,12 @@ public final class Doctor {
         } catch (SQLException | PoolInitializationException e) {
             return List.of(Finding.problem("connection pool", String.valueOf(e.getMessage()), ""));
         }
+    }
+
+    /** The doctor cannot tell whose user it has, and agents never read lock waits. */
+    private static Finding forApplicationsOnly(Finding note) {
+        return Finding.note(
+                note.check(), note.words() + ". A standalone agent's user needs no fix for this", note.mend());
     }
 
     private static boolean hasProblem(Facts facts) {

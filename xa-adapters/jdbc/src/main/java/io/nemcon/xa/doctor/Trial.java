@@ -144,7 +144,7 @@ final class Trial {
             }
             PrepareAnswer answer = branch.prepare();
             if (answer.vote() == Vote.READ_ONLY && !probe.listsBranchesOfTrials()) {
-                found.add(Finding.skipped(PREPARE, "there is no table yet that the check may write to"));
+                found.add(skipped(PREPARE, "there is no table yet that the check may write to"));
                 resolved = true;
                 return;
             }
@@ -246,7 +246,7 @@ final class Trial {
     }
 
     private boolean resolveByOwner(WorkBranch branch) {
-        found.add(Finding.skipped(
+        found.add(skipped(
                 OWN_SESSION_KILLED,
                 "not tested: the check writes no rows, and this database discards a prepared branch without"
                         + " writes when its session ends"));
@@ -258,6 +258,19 @@ final class Trial {
         found.add(Finding.problem(
                 RESOLVE, "the commit of a prepared test branch ended as " + end.ended() + ": " + end.why(), ""));
         return false;
+    }
+
+    /** Reports a check that needs a branch with a row, and the remedy if only a table is missing for that. */
+    private Finding skipped(String check, String otherReason) {
+        String create = probe.missingTable();
+        return create.isEmpty()
+                ? Finding.skipped(check, otherReason)
+                : new Finding(
+                        check,
+                        Finding.Verdict.SKIPPED,
+                        "not tested, because the check has to write to the table of commit markers, which does not exist"
+                                + " yet",
+                        "run the doctor again after the first transaction over several databases, or after " + create);
     }
 
     private void failedBranch(RecoverableResource another) throws SQLException, ResourceUnreachableException {

@@ -25,6 +25,8 @@ class MariaDbProbe implements Examinee {
     /** Whether a branch of the examination leaves a row, without which it would not outlive its connection. */
     private boolean witnessed;
 
+    private String missingTable = "";
+
     MariaDbProbe(AdapterSettings settings) {
         this.settings = settings;
     }
@@ -44,7 +46,19 @@ class MariaDbProbe implements Examinee {
         execute(handle, "DO 0");
         try (MariaDbInspection server = open()) {
             witnessed = hasMarkerTable(server);
+            missingTable = witnessed ? "" : createMarkerTable(server);
         }
+    }
+
+    @Override
+    public String missingTable() {
+        return missingTable;
+    }
+
+    /** Returns the statement that creates the table of commit markers; empty if the URL names no schema for it. */
+    String createMarkerTable(MariaDbInspection server) throws SQLException {
+        WitnessTable table = table(server);
+        return table == null ? "" : table.create();
     }
 
     boolean hasMarkerTable(MariaDbInspection server) throws SQLException {

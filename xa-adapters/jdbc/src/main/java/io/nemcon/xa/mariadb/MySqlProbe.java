@@ -12,6 +12,8 @@ import java.util.List;
 /** Lets the doctor examine MySQL in two-phase mode. Only the table of commit markers differs from MariaDB. */
 final class MySqlProbe extends MariaDbProbe {
 
+    private String initializationError = "";
+
     MySqlProbe(AdapterSettings settings) {
         super(settings);
     }
@@ -20,6 +22,9 @@ final class MySqlProbe extends MariaDbProbe {
     @Override
     public Facts facts() {
         Facts facts = super.facts();
+        if (facts.answered() && facts.findings().stream().noneMatch(one -> one.verdict() == Finding.Verdict.PROBLEM)) {
+            initializeMarkerTable();
+        }
         if (!facts.answered() || !seesBinaryLogReaders()) {
             return facts;
         }
@@ -31,6 +36,15 @@ final class MySqlProbe extends MariaDbProbe {
                         + " a branch that is rolled back later",
                 "use no replication filters, and a reader that waits for XA COMMIT"));
         return new Facts(facts.server(), facts.driver(), true, findings);
+    }
+
+    /** A table that an administrator has created is empty, and branches write no markers until it has its number. */
+    private void initializeMarkerTable() {
+        try (MariaDbInspection server = open()) {
+            WitnessRows.of(server.connection(), settings()).initializeIfEmpty(server.connection());
+        } catch (SQLException e) {
+            initializationError = MariaDbErrors.message(e);
+        }
     }
 
     /** Only a user with the PROCESS privilege sees them. */
@@ -46,6 +60,15 @@ final class MySqlProbe extends MariaDbProbe {
     @Override
     boolean hasMarkerTable(MariaDbInspection server) throws SQLException {
         return WitnessRows.of(server.connection(), settings()).number(server.connection()) != null;
+    }
+
+    @Override
+    String createMarkerTable(MariaDbInspection server) throws SQLException {
+        WitnessRows rows = WitnessRows.of(server.connection(), settings());
+        if (!initializationError.isEmpty()) {
+            throw new SQLException(rows.name() + " could not be initialized: " + initializationError);
+        }
+        return rows.create() + " ENGINE=InnoDB";
     }
 
     @Override

@@ -36,6 +36,11 @@ public interface Examinee {
      */
     boolean listsBranchesOfTrials();
 
+    /** Returns the statement that creates the table which {@link #write} has found missing; empty if there is none. */
+    default String missingTable() {
+        return "";
+    }
+
     /** Whether a branch with a refused statement may still be prepared, without that statement. */
     boolean preparesAfterRefusedStatements();
 

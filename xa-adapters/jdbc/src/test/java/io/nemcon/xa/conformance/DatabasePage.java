@@ -21,10 +21,15 @@ enum DatabasePage {
     static final Path FOLDER = Path.of("../../docs/databases");
 
     private static final Pattern SQL_BLOCK = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);
-    private static final Pattern COMMENTED_STATEMENTS = Pattern.compile("((?:-- .*\n)+)((?:(?!-- ).*\n)+)");
+    private static final Pattern COMMENTED_STATEMENTS =
+            Pattern.compile("((?:-- .*[^;\n]\n)+)((?:(?!-- ).*\n|-- .*;\n)+)");
 
-    /** A comment of the page's block of grants and settings, with the statements that follow it. */
-    record Step(String comment, List<String> statements) {
+    /**
+     * A comment of the page's block of grants and settings, with the statements that follow it.
+     *
+     * @param commentedOut whether the statements are for a special case, and run only when the reader uncomments them
+     */
+    record Step(String comment, List<String> statements, boolean commentedOut) {
 
         boolean isRequired() {
             return comment.startsWith("-- Required");
@@ -61,7 +66,11 @@ enum DatabasePage {
         List<Step> steps = new ArrayList<>();
         for (MatchResult step : COMMENTED_STATEMENTS.matcher(block).results().toList()) {
             assertThat(step.group(1)).containsPattern("^-- (Required|Optional)");
-            steps.add(new Step(step.group(1), List.of(step.group(2).strip().split(";\\s*"))));
+            String sql = step.group(2).strip();
+            boolean commentedOut = sql.startsWith("-- ");
+            assertThat(sql.lines()).allMatch(line -> line.startsWith("-- ") == commentedOut);
+            steps.add(new Step(
+                    step.group(1), List.of(sql.replaceAll("(?m)^-- ", "").split(";\\s*")), commentedOut));
         }
         return steps;
     }

@@ -61,15 +61,34 @@ class DatabasePagesIT {
 
         assertThat(examine("app").with(Verdict.SKIPPED))
                 .as("checks that wait for the table of commit markers")
-                .hasSize(page == DatabasePage.POSTGRESQL ? 0 : 1);
+                .hasSize(page == DatabasePage.POSTGRESQL ? 0 : 1)
+                .allSatisfy(skipped -> assertThat(skipped.mend()).contains("CREATE TABLE", "nemcon_witness"));
         assertCommitsWithoutRisk();
         assertReady("app");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MYSQL", "MARIADB"})
+    void blockAsWrittenMakesTheDoctorReadyBeforeTheFirstTransactionAndCanRunAgain(DatabasePage page) throws Exception {
+        startServer(page);
+        List<DatabasePage.Step> asWritten =
+                page.setUp().stream().filter(step -> !step.commentedOut()).toList();
+
+        run(asWritten);
+
+        assertThat(assertReady("app").findings()).extracting(Finding::mend).containsOnly("");
+        assertCommitsWithoutRisk();
+        run(asWritten);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MYSQL", "MARIADB"})
     void wholeBlockLeavesTheDoctorNothingToFixForApplicationAndAgent(DatabasePage page) throws Exception {
         startServer(page);
+        execute(
+                page == DatabasePage.POSTGRESQL
+                        ? "CREATE ROLE recovery LOGIN"
+                        : "CREATE USER recovery IDENTIFIED BY '" + PASSWORD + "'");
 
         run(page.setUp());
         if (page != DatabasePage.POSTGRESQL) {
@@ -79,7 +98,10 @@ class DatabasePagesIT {
 
         assertCommitsWithoutRisk();
         assertThat(assertReady("app").findings()).extracting(Finding::mend).containsOnly("");
-        assertReady("recovery");
+        assertThat(assertReady("recovery").findings())
+                .filteredOn(found -> found.check().equals("lock waits"))
+                .hasSize(page == DatabasePage.MYSQL ? 1 : 0)
+                .allSatisfy(note -> assertThat(note.words()).endsWith("agent's user needs no fix for this"));
     }
 
     @Test
@@ -102,7 +124,7 @@ class DatabasePagesIT {
                 .hasMessageContainingAll("only to administrators", "ALTER USER ... ADMIN TRUE");
     }
 
-    /** Starts a server with the database {@code orders}, a table of the application, and the page's users. */
+    /** Starts a server with the database {@code orders}, a table of the application, and the application's user. */
     private void startServer(DatabasePage page) throws Exception {
         switch (page) {
             case POSTGRESQL -> startPostgres();
@@ -120,13 +142,13 @@ class DatabasePagesIT {
         PlainSql.execute(postgres.admin(), "CREATE DATABASE orders", "CREATE ROLE app LOGIN");
         adminUrl = postgres.url(PostgresServer.SUPERUSER, "orders");
         url = "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/orders";
-        execute("CREATE ROLE recovery LOGIN", CREATE_ITEM, "GRANT SELECT, INSERT ON item TO app");
+        execute(CREATE_ITEM, "GRANT SELECT, INSERT ON item TO app");
     }
 
     private void useInnoDb(InnoDbServer innoDb, String scheme) throws SQLException {
         server = innoDb;
         String identified = " IDENTIFIED BY '" + PASSWORD + "'";
-        innoDb.execute("CREATE DATABASE orders", "CREATE USER app" + identified, "CREATE USER recovery" + identified);
+        innoDb.execute("CREATE DATABASE orders", "CREATE USER app" + identified);
         adminUrl = innoDb.url("orders");
         url = "jdbc:" + scheme + "://127.0.0.1:" + innoDb.port() + "/orders";
         execute(CREATE_ITEM);
