@@ -37,7 +37,7 @@ public record FoundAction(boolean changed, Members members) {
                         .call(node, PeerReport.SERVICE, PeerReport.FOUND, new byte[0], ANSWER_TIMEOUT)
                         .get();
                 boolean changed = PeerReport.fromBytes(answer).founding() != Founding.DONE;
-                return new FoundAction(changed, members(client, changed));
+                return new FoundAction(changed, changed ? awaitLedgerVersion(client) : members(client, false));
             } catch (ExecutionException failed) {
                 boolean refused = isRefusal(failed);
                 if (refused || refusal == null || refusal.exitCode() != ExitCodes.FAILED) {
@@ -53,6 +53,17 @@ public record FoundAction(boolean changed, Members members) {
             }
             Thread.sleep(RETRY_MS);
         }
+    }
+
+    /** A new group begins with the first ledger version, which its leader raises a moment later. */
+    private static Members awaitLedgerVersion(GroupClient client) throws AskFailedException, InterruptedException {
+        Members members = members(client, true);
+        long deadline = System.nanoTime() + client.timeout().toNanos();
+        while (members.supportNewerLedgerVersion() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(RETRY_MS);
+            members = members(client, true);
+        }
+        return members;
     }
 
     private static Members members(GroupClient client, boolean changed)

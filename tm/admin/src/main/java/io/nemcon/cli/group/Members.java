@@ -52,6 +52,14 @@ public record Members(MemberList list, Map<Member, NodeStatus> statuses) {
                 .orElse(null);
     }
 
+    /** Whether every member has answered, and supports a newer ledger version than the one in force. */
+    public boolean supportNewerLedgerVersion() {
+        Integer inForce = ledgerVersion();
+        return inForce != null
+                && statuses.size() == list.members().size()
+                && statuses.values().stream().allMatch(status -> status.ledgerVersionKnown() > inForce);
+    }
+
     public static String kind(Member member) {
         return member.voter() ? "voter" : "observer";
     }

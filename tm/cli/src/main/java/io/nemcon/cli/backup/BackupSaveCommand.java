@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage",
             "3:no node answered, or there is no leader; nothing was saved"
         },
-        footer = {"", "Example:", "  nemcon backup save /var/backups/nemcon --nodes tm1:7650,tm2:7650,tm3:7650"})
+        footer = {"", "Example:", "  nemcon backup save /var/backups/nemcon/ --context nemcon"})
 final class BackupSaveCommand extends GroupTask {
 
     private static final DateTimeFormatter TIME =
@@ -78,7 +78,10 @@ final class BackupSaveCommand extends GroupTask {
         try {
             saved = new BackupTransfer(client, release, line).save(target, force);
         } catch (FileAlreadyExistsException exists) {
-            throw new AskFailedException(ExitCodes.FAILED, target + " exists already; --force replaces it");
+            throw new AskFailedException(
+                    ExitCodes.FAILED,
+                    target
+                            + " exists already; --force replaces it. To keep every backup, name a folder with a final slash");
         } catch (IOException cantWrite) {
             throw new AskFailedException(ExitCodes.FAILED, target + " was not written: " + cantWrite.getMessage());
         } finally {

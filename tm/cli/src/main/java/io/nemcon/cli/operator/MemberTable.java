@@ -33,7 +33,8 @@ final class MemberTable {
                         : "Voters that can fail without losing the majority: " + spare);
         Integer inForce = members.ledgerVersion();
         if (inForce != null) {
-            out.println("Ledger version in force (supported by all nodes): " + inForce);
+            out.println("Ledger version in force (supported by all nodes): " + inForce
+                    + (members.supportNewerLedgerVersion() ? ", until the leader has raised it" : ""));
         }
     }
 }

@@ -21,8 +21,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Lists all resources by name: active agent, last scan, prepared and unfinished branches,"
-                + " incidents.",
+        description = {
+            "Lists all resources by name: active agent, last scan, prepared and unfinished branches, incidents.",
+            "The group asks for a full scan only after an event such as the end of an application, so an old one is no"
+                    + " problem."
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
@@ -92,7 +95,10 @@ final class ResourceListCommand extends GroupTask {
      * needed it.
      */
     static String scan(ResourceRow row, long nowMs) {
-        String last = row.scannedMs() == 0 ? "never" : Text.age(row.scannedMs(), nowMs) + " ago";
+        if (row.scannedMs() == 0) {
+            return row.scanWanted() ? "first scan due" : "not needed yet";
+        }
+        String last = Text.age(row.scannedMs(), nowMs) + " ago";
         return row.scanWanted() ? last + ", rescan due" : last;
     }
 }

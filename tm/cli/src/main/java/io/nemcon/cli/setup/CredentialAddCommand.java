@@ -5,6 +5,7 @@ import io.nemcon.wire.credentials.CredentialsFile;
 import io.nemcon.wire.credentials.CredentialsFile.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -60,15 +61,16 @@ final class CredentialAddCommand extends SetupChange {
         credential.create(changes, changes.read(first.file(NodeFolder.TRUST)));
         KubernetesObjects.maybeUpdateForNodes(changes, setup);
         Path previous = changes.write();
-        report(
-                "Added the credential " + name + ". The previous files are in " + previous + ".",
-                List.of(
-                        setup.kubernetes()
-                                ? "Update the Secrets, and wait until every node logs 'reloaded the credentials':\n"
-                                        + kubectlApply(setup, changes)
-                                : "Copy " + changes.resolve(first.file(NodeFolder.CREDENTIALS))
-                                        + " to every node. Each one logs 'reloaded the credentials'.",
-                        credential.step(changes)));
+        List<String> steps = new ArrayList<>();
+        steps.add(
+                setup.kubernetes()
+                        ? "Update the Secrets, and wait until every node logs 'reloaded the credentials':\n"
+                                + kubectlApply(setup, changes)
+                        : "Copy " + changes.resolve(first.file(NodeFolder.CREDENTIALS))
+                                + " to every node. Each one logs 'reloaded the credentials'.");
+        steps.add(credential.step(changes));
+        steps.addAll(credential.stepsForOtherClients());
+        report("Added the credential " + name + ". The previous files are in " + previous + ".", steps);
         warnIfAny(credential.warning());
     }
 

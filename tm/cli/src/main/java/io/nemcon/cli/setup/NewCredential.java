@@ -105,9 +105,13 @@ final class NewCredential {
                 + Quoting.property(setup.name() + ".secretFile", name + ".secret");
     }
 
-    /** Returns the command that saves it as a context. */
+    /** Returns the command that saves it as the context of the group's first operator. */
     String contextCommand(FileChanges changes) {
-        return "nemcon context set " + setup.name() + " --nodes " + setup.addresses() + " --trust "
+        return contextCommand(changes, setup.name());
+    }
+
+    private String contextCommand(FileChanges changes, String context) {
+        return "nemcon context set " + context + " --nodes " + setup.addresses() + " --trust "
                 + Quoting.shell(changes.resolve(trustFile())) + " --secret-file "
                 + Quoting.shell(changes.resolve(secretFile()));
     }
@@ -134,7 +138,29 @@ final class NewCredential {
                 ? "The Secret " + KubernetesObjects.secretName(name) + " has the secret and a context. Mount it at"
                         + " ~/.config/nemcon in a pod that runs commands."
                 : "Give the files in " + changes.resolve(folder()) + " to their user, who can save them as a context:\n"
-                        + contextCommand(changes);
+                        + contextCommand(changes, ownContext());
+    }
+
+    /** Returns a name that differs from the first operator's context, which may be on the same machine. */
+    private String ownContext() {
+        return setup.name() + "-" + name.replaceAll("[.@]", "-");
+    }
+
+    /** Returns the steps for the other kind of client that has this role: a standalone agent, or Prometheus. */
+    List<String> stepsForOtherClients() {
+        String folder = setup.kubernetes() ? KubernetesObjects.MOUNT : "";
+        if (role == AccessRole.APPLICATION) {
+            return List.of("For a standalone agent, add these keys to its configuration instead:\n"
+                    + Quoting.property("group.nodes", setup.addresses())
+                    + Quoting.property("security.trust", folder + NodeFolder.TRUST)
+                    + Quoting.property("security.secretFile", folder + name + ".secret"));
+        }
+        if (role == AccessRole.READER) {
+            return List.of("Prometheus needs no context: its password_file is " + name + ".secret, and its ca_file "
+                    + NodeFolder.TRUST + ". To scrape a standalone agent too, copy the lines " + name + ".* of "
+                    + NodeFolder.CREDENTIALS + " into the file that the agent's http.credentialsFile names.");
+        }
+        return List.of();
     }
 
     /** Returns a warning if it allows more than is usually intended; otherwise an empty text. */

@@ -282,7 +282,7 @@ class OperatorCommandsTest {
     void resourcesAreListedWithTheirAgents() throws Exception {
         node.committed(1);
         assertThat(run("resource", "list", "--check")).isZero();
-        assertThat(out).containsPattern("agent at db1 +0 +never +- +1 +\\d+ m?s +0 +orders");
+        assertThat(out).containsPattern("agent at db1 +0 +not needed yet +- +1 +\\d+ m?s +0 +orders");
         assertThat(run("resource", "show", "orders", "--check")).isZero();
         assertThat(out)
                 .contains(

@@ -24,6 +24,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
@@ -44,6 +47,7 @@ class InitializedGroupIT {
 
     private static Operator operator;
     private static List<String> addresses;
+    private static String printedByFound;
 
     @BeforeAll
     static void initAndStart() throws Exception {
@@ -59,7 +63,7 @@ class InitializedGroupIT {
             NODES.add(node);
             node.start();
         }
-        awaitSuccess(operator, "group", "found", "--context", "nemcon");
+        printedByFound = awaitSuccess(operator, "group", "found", "--context", "nemcon");
         awaitSuccess(operator, "status", "--check");
     }
 
@@ -68,11 +72,37 @@ class InitializedGroupIT {
         NODES.forEach(ServedNode::close);
     }
 
-    private static void awaitSuccess(Operator who, String... command) {
+    private static String awaitSuccess(Operator who, String... command) {
+        AtomicReference<String> said = new AtomicReference<>();
         await().atMost(TIMEOUT).untilAsserted(() -> {
             Operator.Ended ended = who.run(command);
             assertThat(ended.code()).as(ended.said()).isZero();
+            said.set(ended.said());
         });
+        return said.get();
+    }
+
+    @Test
+    void foundingShowsTheLedgerVersionThatTheNodesSupport() {
+        assertThat(printedByFound).containsPattern("(?s) (\\d+) +localhost:.*supported by all nodes\\): \\1\\R");
+    }
+
+    @Test
+    void theBackupCommandsOfTheManualCreateAMissingFolder() throws Exception {
+        for (String page : List.of("install", "production", "group")) {
+            List<MatchResult> commands = Pattern.compile("nemcon backup save /?([^ `\n]+)")
+                    .matcher(Files.readString(Path.of("../../docs/operations", page + ".md")))
+                    .results()
+                    .toList();
+            assertThat(commands).isNotEmpty();
+            for (MatchResult command : commands) {
+                String target = Files.createTempDirectory(home, page) + "/" + command.group(1);
+
+                awaitSuccess(operator, "backup", "save", target);
+
+                assertThat(Path.of(target)).as(command.group()).isDirectoryContaining("glob:**.backup");
+            }
+        }
     }
 
     @Test

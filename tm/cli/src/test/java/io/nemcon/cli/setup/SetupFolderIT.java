@@ -84,6 +84,17 @@ class SetupFolderIT {
     }
 
     @Test
+    void aNewCredentialIsExplainedForEachKindOfClientAndSparesTheOperatorsContext() {
+        assertThat(operator.expect(0, "credential", "add", "agent", "--role", "application"))
+                .contains("nemcon.secret-file=agent.secret")
+                .contains("group.nodes=tm1:7650", "security.trust=ca.pem", "security.secretFile=agent.secret");
+        assertThat(operator.expect(0, "credential", "add", "prometheus", "--role", "reader"))
+                .contains("context set nemcon-prometheus --nodes", "password_file", "http.credentialsFile");
+        assertThat(operator.expect(0, "credential", "add", "anna.b@ops", "--role", "operator"))
+                .contains("context set nemcon-anna-b-ops --nodes");
+    }
+
+    @Test
     void renewalGivesANewKeyForTheSameHostAndKeepsTheOldFiles() throws Exception {
         String key = Files.readString(file("nodes/tm1/node.key"));
         String certificate = Files.readString(file("nodes/tm1/node.pem"));

@@ -58,7 +58,7 @@ class PointInTimeRestoreIT extends EndToEnd {
     @Test
     void databasesThatAreRestoredToARecordedPointAgreeAndHoldNothing() throws Exception {
         transfer(3);
-        eventually().until(() -> asWritten("./nemcon tx list", "").contains("\"transactions\":[]"));
+        eventually().until(() -> asWritten("nemcon tx list", "").contains("\"transactions\":[]"));
         for (BankServer server : databases.servers()) {
             assertThat(PlainSql.number(server.admin(), shown("SELECT count(*)")))
                     .isZero();
@@ -72,10 +72,10 @@ class PointInTimeRestoreIT extends EndToEnd {
         assertThat(found(HELD)).isEmpty();
         assertTransferred(3);
 
-        restores.forEach(incident -> asWritten("./nemcon incident close", incident));
+        restores.forEach(incident -> asWritten("nemcon incident close", incident));
         eventually().until(banks::transferred);
         assertTransferred(4);
-        assertThat(asWritten("./nemcon incident list", "")).contains("\"incidents\":[]");
+        assertThat(asWritten("nemcon incident list", "")).contains("\"incidents\":[]");
     }
 
     /** Of two transactions that are prepared in both databases at that time, one commits afterwards. */
@@ -87,7 +87,7 @@ class PointInTimeRestoreIT extends EndToEnd {
         inDoubt.decide();
         inDoubt.kill();
         transfer(20);
-        eventually().until(() -> asWritten("./nemcon tx list", "").contains("\"transactions\":[]"));
+        eventually().until(() -> asWritten("nemcon tx list", "").contains("\"transactions\":[]"));
 
         restoreAll(setting -> setting.replace("_name = 'before_migration'", "_time = '" + time + "'"));
         application();
@@ -98,9 +98,9 @@ class PointInTimeRestoreIT extends EndToEnd {
                 .as("the account that the held branch has changed")
                 .containsExactly("1");
 
-        asWritten("./nemcon tx resolve", found(HELD).get(0));
+        asWritten("nemcon tx resolve", found(HELD).get(0));
         eventually().until(() -> found(HELD).isEmpty());
-        restores.forEach(incident -> asWritten("./nemcon incident close", incident));
+        restores.forEach(incident -> asWritten("nemcon incident close", incident));
         assertThat(Balances.areAsDecided(databases, 4)).isTrue();
         assertThat(databases.prepared()).isZero();
     }
@@ -124,7 +124,7 @@ class PointInTimeRestoreIT extends EndToEnd {
         banks.transfer(times);
         eventually()
                 .until(() -> databases.prepared() == 0
-                        && asWritten("./nemcon tx list", "").contains("\"transactions\":[]"));
+                        && asWritten("nemcon tx list", "").contains("\"transactions\":[]"));
         banks.from().close();
         banks.to().close();
         banks.nemcon().close();
@@ -150,7 +150,7 @@ class PointInTimeRestoreIT extends EndToEnd {
     private List<String> declareRestores() {
         eventually().until(() -> found(RESTORE).size() == 2);
         List<String> restores = found(RESTORE);
-        restores.forEach(incident -> asWritten("./nemcon incident restored", incident));
+        restores.forEach(incident -> asWritten("nemcon incident restored", incident));
         return restores;
     }
 
@@ -161,7 +161,7 @@ class PointInTimeRestoreIT extends EndToEnd {
 
     private List<String> found(Pattern inOpenIncidents) {
         return inOpenIncidents
-                .matcher(asWritten("./nemcon incident list", ""))
+                .matcher(asWritten("nemcon incident list", ""))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
@@ -171,7 +171,7 @@ class PointInTimeRestoreIT extends EndToEnd {
     private String asWritten(String beginning, String subject) {
         String command = shown(beginning)
                 .replaceFirst(" (7|s12-345) ", " " + subject + " ")
-                .replace("tm1:7650", node);
+                .replace("--context nemcon", "--nodes " + node);
         return shell.expect(
                 0,
                 WORD.matcher(command)
