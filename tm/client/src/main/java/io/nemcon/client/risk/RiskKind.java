@@ -55,6 +55,12 @@ public enum RiskKind {
             "A `@Transactional` method has written and then ends with a checked exception, for which Spring "
                     + "commits the half that was done.",
             "Name the exception in `rollbackFor`, or in `noRollbackFor` if the commit is intended."),
+    /** {@code swallowed-exception} */
+    SWALLOWED_EXCEPTION(
+            "Code in a transaction catches an exception that can come after a part of its writes, and goes on, so "
+                    + "that this part commits without the rest.",
+            "Rethrow the exception, call `setRollbackOnly()`, or catch it outside the transaction. If the part is "
+                    + "meant to commit, accept the risk for the method's name."),
     /** {@code independent-write} */
     INDEPENDENT_WRITE(
             "A method with the propagation `REQUIRES_NEW` or `NOT_SUPPORTED` writes while its caller's transaction "

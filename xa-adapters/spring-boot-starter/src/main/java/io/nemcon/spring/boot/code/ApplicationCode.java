@@ -5,6 +5,7 @@ import io.nemcon.spring.boot.code.ClassFile.Member;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,8 @@ final class ApplicationCode {
     private final Map<String, ClassFile> classes = new TreeMap<>();
     private final Map<Member, Code> methods = new HashMap<>();
     private final Map<Member, List<Code>> callers = new HashMap<>();
+    private final Map<String, List<String>> subtypes = new HashMap<>();
+    private final Map<String, Optional<Class<?>>> loaded = new HashMap<>();
     private final @Nullable ClassLoader loader;
     private final Set<Class<?>> beanTypes;
 
@@ -75,6 +79,11 @@ final class ApplicationCode {
             }
         }
         classes.values().forEach(type -> type.methods().forEach(code -> methods.put(code.method(), code)));
+        for (ClassFile type : classes.values()) {
+            supertypesOf(type.name())
+                    .forEach(supertype -> subtypes.computeIfAbsent(supertype, any -> new ArrayList<>(1))
+                            .add(type.name()));
+        }
         for (Code code : methods.values()) {
             calledBy(code.uses()).forEach(called -> callers.computeIfAbsent(called.method(), any -> new ArrayList<>(1))
                     .add(code));
@@ -145,7 +154,40 @@ final class ApplicationCode {
         return uses.stream().map(this::resolve).flatMap(Optional::stream);
     }
 
-    private Optional<Code> resolve(Member use) {
+    /** Returns the application's methods that a call can run, with those that override or implement its target. */
+    List<Code> implementationsOf(Member call) {
+        Optional<Code> declared = resolve(call).or(() -> supertypesOf(call.owner())
+                .flatMap(type -> Stream.ofNullable(methods.get(new Member(type, call.name(), call.descriptor()))))
+                .findFirst());
+        List<String> below = subtypes.getOrDefault(call.owner(), List.of());
+        if (below.isEmpty()
+                || call.isConstructor()
+                || reflect(call).filter(ApplicationCode::cannotBeOverridden).isPresent()) {
+            return declared.stream().toList();
+        }
+        Map<Member, Code> found = new LinkedHashMap<>();
+        declared.ifPresent(code -> found.put(code.method(), code));
+        below.stream()
+                .filter(type -> !isInactive(type))
+                .flatMap(type -> resolve(new Member(type, call.name(), call.descriptor())).stream())
+                .forEach(code -> found.put(code.method(), code));
+        return List.copyOf(found.values());
+    }
+
+    private static boolean cannotBeOverridden(Method method) {
+        return Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers());
+    }
+
+    /** Returns those of its superclasses and interfaces that belong to the application. */
+    private Stream<String> supertypesOf(String name) {
+        return Stream.ofNullable(classes.get(name))
+                .flatMap(type -> Stream.concat(Stream.of(type.superclass()), type.interfaces().stream()))
+                .filter(classes::containsKey)
+                .flatMap(type -> Stream.concat(Stream.of(type), supertypesOf(type)))
+                .distinct();
+    }
+
+    Optional<Code> resolve(Member use) {
         for (ClassFile type = classes.get(use.owner()); type != null; type = classes.get(type.superclass())) {
             Code code = methods.get(new Member(type.name(), use.name(), use.descriptor()));
             if (code != null) {
@@ -172,11 +214,12 @@ final class ApplicationCode {
         return seen.values();
     }
 
-    /** Returns the method with its annotations; empty for a constructor, or if its class cannot be loaded. */
+    /** Returns the method with its annotations, also an inherited one; empty for a constructor, or if its class cannot be loaded. */
     Optional<Method> reflect(Member member) {
         try {
             return load(member.owner()).stream()
-                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .flatMap(type -> Stream.<Supplier<Method[]>>of(type::getDeclaredMethods, type::getMethods))
+                    .flatMap(candidates -> Stream.of(candidates.get()))
                     .filter(method -> method.getName().equals(member.name())
                             && descriptorOf(method).equals(member.descriptor()))
                     .findFirst();
@@ -196,7 +239,11 @@ final class ApplicationCode {
     }
 
     /** Does not initialize the class. One that cannot be loaded cannot run either. */
-    private Optional<Class<?>> load(String name) {
+    Optional<Class<?>> load(String name) {
+        return loaded.computeIfAbsent(name, this::forName);
+    }
+
+    private Optional<Class<?>> forName(String name) {
         try {
             return Optional.of(ClassUtils.forName(name, loader));
         } catch (ClassNotFoundException | LinkageError absent) {

@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.code;
 
+import io.nemcon.spring.boot.code.ControlFlow.Handler;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -7,16 +8,19 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The members that each method of a class file refers to (JVMS §4). The file's version is ignored, and an unknown
+ * The methods of a class file, with the members that they refer to and their control flow (JVMS §4). The file's version is ignored, and an unknown
  * constant or instruction is an error. Immutable.
  *
  * @param name with dots, like all names of classes here
  */
-record ClassFile(String name, String superclass, List<Code> methods) {
+record ClassFile(String name, String superclass, List<String> interfaces, List<Code> methods) {
 
     /** A method, a constructor or a field. */
     record Member(String owner, String name, String descriptor) {
@@ -37,7 +41,7 @@ record ClassFile(String name, String superclass, List<Code> methods) {
      * @param uses what the method calls, the static fields that it reads, and its lambdas and method references
      * @param tasks those of its uses that are a {@code Runnable}, which somebody may run at another time
      */
-    record Code(Member method, Set<Member> uses, Set<Member> tasks) {}
+    record Code(Member method, Set<Member> uses, Set<Member> tasks, ControlFlow flow) {}
 
     /** @throws IOException if the bytes are not understood */
     static ClassFile parse(byte[] bytes) throws IOException {
@@ -111,7 +115,10 @@ record ClassFile(String name, String superclass, List<Code> methods) {
             skip(2); // flags
             String name = className(next());
             int superclass = next();
-            skip(2 * next()); // interfaces
+            List<String> interfaces = new ArrayList<>();
+            for (int count = next(); count > 0; count--) {
+                interfaces.add(className(next()));
+            }
             readMembers(name); // fields
             readMembers(name); // methods
             readClassAttributes();
@@ -119,7 +126,7 @@ record ClassFile(String name, String superclass, List<Code> methods) {
             for (Body body : bodies) {
                 methods.add(codeOf(body));
             }
-            return new ClassFile(name, superclass == 0 ? "" : className(superclass), methods);
+            return new ClassFile(name, superclass == 0 ? "" : className(superclass), interfaces, methods);
         }
 
         private void readConstants() throws IOException {
@@ -171,19 +178,55 @@ record ClassFile(String name, String superclass, List<Code> methods) {
         }
 
         private Code codeOf(Body body) throws IOException {
-            Code code = new Code(body.method(), new LinkedHashSet<>(), new LinkedHashSet<>());
+            Set<Member> uses = new LinkedHashSet<>();
+            Set<Member> tasks = new LinkedHashSet<>();
+            in.position(body.start() + body.length());
+            List<Handler> handlers = readHandlers();
+            NavigableMap<Integer, Integer> lines = readLines();
+            StepReader steps = new StepReader(in.slice(body.start(), body.length()));
             for (int at = body.start(); at < body.start() + body.length(); at += lengthAt(at, body.start())) {
                 int opcode = Byte.toUnsignedInt(bytes[at]);
+                List<Member> members = List.of();
                 if (opcode == GETSTATIC || (opcode >= INVOKEVIRTUAL && opcode <= INVOKEINTERFACE)) {
-                    code.uses().add(member(numberAt(at + 1)));
+                    members = List.of(member(numberAt(at + 1)));
                 } else if (opcode == INVOKEDYNAMIC) {
-                    addTargets(constants[numberAt(at + 1)], code);
+                    members = targetsOf(constants[numberAt(at + 1)], tasks);
                 }
+                uses.addAll(members);
+                Map.Entry<Integer, Integer> line = lines.floorEntry(at - body.start());
+                steps.read(at - body.start(), line == null ? 0 : line.getValue(), members);
             }
-            return code;
+            return new Code(body.method(), uses, tasks, new ControlFlow(steps.steps(), handlers));
         }
 
-        private void addTargets(int callSite, Code code) throws IOException {
+        private List<Handler> readHandlers() throws IOException {
+            List<Handler> handlers = new ArrayList<>();
+            for (int entries = next(); entries > 0; entries--) {
+                int start = next();
+                int end = next();
+                int target = next();
+                int type = next();
+                handlers.add(new Handler(start, end, target, type == 0 ? Throwable.class.getName() : className(type)));
+            }
+            return handlers;
+        }
+
+        /** Reads the attributes of a method's code, and returns the line that begins at each offset. */
+        private NavigableMap<Integer, Integer> readLines() throws IOException {
+            NavigableMap<Integer, Integer> lines = new TreeMap<>();
+            for (int attributes = next(); attributes > 0; attributes--) {
+                boolean hasLines = text(next()).equals("LineNumberTable");
+                int length = in.getInt();
+                int end = in.position() + length;
+                for (int entries = hasLines ? next() : 0; entries > 0; entries--) {
+                    lines.put(next(), next());
+                }
+                in.position(end);
+            }
+            return lines;
+        }
+
+        private List<Member> targetsOf(int callSite, Set<Member> tasks) throws IOException {
             int bootstrap = bootstraps.get(numberAt(callSite));
             boolean isTask =
                     text(numberAt(constants[numberAt(callSite + 2)] + 2)).endsWith(")Ljava/lang/Runnable;");
@@ -191,13 +234,14 @@ record ClassFile(String name, String superclass, List<Code> methods) {
                     .map(argument -> constants[numberAt(bootstrap + 4 + 2 * argument)])
                     .filter(constant -> bytes[constant - 1] == METHOD_HANDLE)
                     .toArray();
+            List<Member> targets = new ArrayList<>();
             for (int handle : handles) {
-                Member target = member(numberAt(handle + 1));
-                code.uses().add(target);
-                if (isTask) {
-                    code.tasks().add(target);
-                }
+                targets.add(member(numberAt(handle + 1)));
             }
+            if (isTask) {
+                tasks.addAll(targets);
+            }
+            return targets;
         }
 
         private int lengthAt(int at, int start) throws IOException {

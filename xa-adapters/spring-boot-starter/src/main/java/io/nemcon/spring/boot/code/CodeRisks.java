@@ -10,8 +10,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Reports the connections and HTTP clients that the application's classes create themselves, once all singletons
- * exist. The start then ends if one is refused.
+ * Reports the connections and HTTP clients that the application's classes create themselves, and the exceptions that
+ * they swallow in transactions, once all singletons exist. The start then ends if one is refused.
  */
 public final class CodeRisks implements SmartInitializingSingleton {
     /** A bean that each context of a {@code SpringApplication} has. */
@@ -47,6 +47,7 @@ public final class CodeRisks implements SmartInitializingSingleton {
             ApplicationCode code = new ApplicationCode(application, beans, this::notChecked);
             new OwnConnections(code).find(reporting(RiskKind.UNMANAGED_CONNECTION));
             new OwnHttpClients(code).find(reporting(RiskKind.UNDECLARED_SERVICE));
+            new SwallowedExceptions(code).find(reporting(RiskKind.SWALLOWED_EXCEPTION), this::handlersNotChecked);
         } catch (RuntimeException | LinkageError failed) { // A check that cannot run must not stop the start.
             notChecked("", failed.toString());
         }
@@ -60,6 +61,12 @@ public final class CodeRisks implements SmartInitializingSingleton {
         risks.notChecked(
                 RiskKind.UNMANAGED_CONNECTION,
                 subject,
-                "The application's classes were not searched for connections and HTTP clients of their own: " + reason);
+                "The application's classes were not searched for connections and HTTP clients of their own,"
+                        + " or for swallowed exceptions: " + reason);
+    }
+
+    private void handlersNotChecked(String method, String reason) {
+        risks.notChecked(
+                RiskKind.SWALLOWED_EXCEPTION, method, "The catch blocks of " + method + " were not checked: " + reason);
     }
 }

@@ -25,7 +25,7 @@ final class OwnHttpClients {
     private static final Set<String> MODIFYING = Set.of("POST", "PUT", "PATCH", "DELETE");
     private static final Set<String> SHORTCUTS = Set.of("post", "put", "patch", "delete");
 
-    private static final Set<Integer> MAY_LACK_TRANSACTION = Set.of(
+    static final Set<Integer> MAY_LACK_TRANSACTION = Set.of(
             TransactionDefinition.PROPAGATION_SUPPORTS,
             TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
             TransactionDefinition.PROPAGATION_NEVER);

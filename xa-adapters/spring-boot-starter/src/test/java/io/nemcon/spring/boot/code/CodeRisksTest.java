@@ -41,7 +41,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The connections and clients that an application creates itself. */
 class CodeRisksTest {
 
-    private static ApplicationContextRunner applicationIn(String name) {
+    static ApplicationContextRunner applicationIn(String name) {
         return new ApplicationContextRunner()
                 .withInitializer(context ->
                         AutoConfigurationPackages.register((BeanDefinitionRegistry) context.getBeanFactory(), name))
@@ -58,7 +58,7 @@ class CodeRisksTest {
                 .withPropertyValues("nemcon.risks=" + policy);
     }
 
-    private static List<Risk> risks(ApplicationContext context) {
+    static List<Risk> risks(ApplicationContext context) {
         return context.getBean(Nemcon.class).risks().list();
     }
 
