@@ -69,9 +69,9 @@ public enum RiskKind {
                     + "accept the risk for the method's name."),
     /** {@code partial-commit} */
     PARTIAL_COMMIT(
-            "A web request, or a transaction with its callbacks, has committed a part of its work and has then "
-                    + "failed, so that the rest is missing.",
-            "Repair the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
+            "A web request, an `@Async` method or a transaction with its callbacks has committed a part of its work "
+                    + "and has then failed, so that the rest is missing.",
+            "Check the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
                     + "commit through the outbox."),
     // Work outside the transaction
 
@@ -134,8 +134,8 @@ public enum RiskKind {
             "Roll back after an error, or use a database and driver for which Nemcon has an adapter."),
     /** {@code ignored-failed-write} */
     IGNORED_FAILED_WRITE(
-            "A transaction commits although one of its writes has failed and was not repeated, so that this "
-                    + "part of its work is missing.",
+            "A transaction commits although one of its writes has failed, for another reason than a duplicate key, and "
+                    + "was not repeated, so that this part of its work is missing.",
             "Let the exception roll the transaction back. If the write is optional, put it into a `NESTED` "
                     + "transaction or behind a savepoint."),
     /** {@code uncaptured-routine} */
