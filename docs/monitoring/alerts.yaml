@@ -29,10 +29,12 @@ groups:
   - name: nemcon-group
     rules:
       # Dead nodes report no problem. The first part finds a group whose metrics have ended, even if other groups
-      # answer or its targets are gone. The second part lasts beyond the hour for which the first one looks back.
+      # answer or its targets are gone. A restored group has a new name, so the old name does not count as down once
+      # one of its targets answers again. The second part lasts beyond the hour for which the first one looks back.
       - alert: NemconGroupDown
         expr: >
-          (count by (group) (count_over_time(nemcon_raft_term[1h])) unless count by (group) (nemcon_raft_term))
+          (count by (group) (count_over_time(nemcon_raft_term[1h]))
+          unless count by (group) (count_over_time(nemcon_raft_term[1h]) and on (job, instance) nemcon_raft_term))
           or on () max by (job) (up{job="nemcon"}) == 0
         for: 30s
         labels: {severity: critical, rule: no_leader}
@@ -45,7 +47,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} gives no metrics"
       - alert: NemconElections
-        expr: max by (group) (increase(nemcon_raft_leader_changes_total[15m])) > 3
+        expr: max by (group) (increase(nemcon_raft_leader_changes_total[15m])) > 3 and on (group) nemcon_raft_term
         labels: {severity: warning}
         annotations:
           summary: Group {{ $labels.group }} changes its leader again and again
@@ -55,8 +57,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: One in a hundred writes to the disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }}
+      # The trend of a series that has ended, as after a restore, says nothing about the disk any more.
       - alert: NemconDiskFillsUp
-        expr: predict_linear(nemcon_disk_free_bytes[1h], 4 * 3600) < 0
+        expr: predict_linear(nemcon_disk_free_bytes[1h], 4 * 3600) < 0 and nemcon_disk_free_bytes
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -132,6 +135,11 @@ groups:
         labels: {severity: critical, rule: transactions_stuck}
         annotations:
           summary: Application {{ $labels.instance }} does not know how {{ $value }} of its transactions ended
+      - alert: NemconOutcomeUnresolved
+        expr: increase(nemcon_transactions_unresolved_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Application {{ $labels.instance }} cannot find out how one of its transactions ended
       - alert: NemconHeuristic
         expr: increase(nemcon_transactions_heuristic_total[10m]) > 0
         labels: {severity: critical, rule: incident}

@@ -231,6 +231,19 @@ class MonitoringFilesTest {
                 });
     }
 
+    /** A restore gives the group a new name, so all series of its nodes end, and new ones begin. */
+    @Test
+    void anAlertThatLooksFarBackAtNodesAlsoLooksAtTheirPresentSeries() throws Exception {
+        Pattern farBack = Pattern.compile("(nemcon_(?:raft|disk)_\\w+)\\[(?:15m|1h)]");
+
+        assertThat(alerts())
+                .extracting(alert -> String.valueOf(alert.get("expr")))
+                .filteredOn(expression -> farBack.matcher(expression).find())
+                .isNotEmpty()
+                .allSatisfy(expression ->
+                        assertThat(expression).containsPattern(" and (on \\([a-z, ]+\\) )?nemcon_(raft|disk)_"));
+    }
+
     @Test
     void aCriticalAlertNeedsNoLivingNode() throws Exception {
         assertThat(alerts())
