@@ -26,6 +26,7 @@ import io.nemcon.client.registry.Registry;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
@@ -142,7 +143,10 @@ final class NemconClient implements Nemcon {
             Sessions sessions = Sessions.open(host, channel, sessionConfig(config));
             NemconClient client = new NemconClient(host, config, channel, sessions, risks);
             String description = "the Nemcon client named '" + config.name() + "' uses " + client.describe();
-            LOG.info("{}", description);
+            // An agent opens an embedded ledger only to finish what another process has left in it.
+            if (config.kind() != SessionKind.AGENT || !client.agentPort().isEmbedded()) {
+                LOG.info("{}", description);
+            }
             risks.log().describeClient(description);
             return client;
         } catch (GroupException failed) {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class AbandonedLedgers implements SmartLifecycle {
     private final Nemcon nemcon;
     private final boolean hasGroup;
     private final Host host = Host.real();
+
+    /** The folders that the log has named. A ledger is opened several times: for each resource, and after the start. */
+    private final Set<Path> announced = ConcurrentHashMap.newKeySet();
 
     /** The folder in {@code nemcon.folder} of an application with a group, until its ledger is recovered. */
     private volatile @Nullable Path namedFolder;
@@ -106,7 +110,14 @@ final class AbandonedLedgers implements SmartLifecycle {
         return folders.isTaken() || hasGroup;
     }
 
-    private static Nemcon open(Path folder) {
+    private Nemcon open(Path folder) {
+        if (announced.add(folder)) {
+            LOG.info(
+                    "looking for unfinished transactions in the embedded ledger that an earlier run left in {}; new"
+                            + " transactions use {}",
+                    folder,
+                    nemcon.describe());
+        }
         return Nemcon.open(NemconConfig.embedded(folder).name("recovery").standingAgent());
     }
 
