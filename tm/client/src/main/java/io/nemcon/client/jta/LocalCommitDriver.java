@@ -1,6 +1,7 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.Deciders;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.CommitProtocol;
@@ -61,7 +62,13 @@ final class LocalCommitDriver {
     private final TransactionLocks locks;
     private final LastResource lastResource;
 
+    /** Completes when this process has nothing more to do for the transaction. */
+    private final CompletableFuture<Void> slotClosed = new CompletableFuture<>();
+
     private @Nullable Told applicationResult;
+
+    /** Whether the only branch was asked to commit in one phase, so that the ledger never learns the outcome. */
+    private boolean onePhase;
 
     /**
      * Whether a last resource is to commit under locks that outlive the transaction, which are first registered with
@@ -171,6 +178,19 @@ final class LocalCommitDriver {
                 && (loggedOutcome == Outcome.COMMITTED || loggedOutcome == Outcome.ABORTED);
     }
 
+    /** Tells the metrics when the transaction is no longer in doubt, after its outcome was reported as unknown. */
+    void reportEndOfDoubt(TransactionMetrics metrics) {
+        slotClosed.thenRun(() -> {
+            if (onePhase) {
+                metrics.doubtEnded(false);
+            } else if (loggedOutcome == Outcome.COMMITTED || loggedOutcome == Outcome.ABORTED) {
+                metrics.doubtEnded(true);
+            } else {
+                new DoubtWatch(environment, slot.gtrid(), metrics).askLater();
+            }
+        });
+    }
+
     /** Cancels the running prepare calls and read-only checks, after the transaction has timed out. */
     void cancelVoting() {
         branches.cancelVoting();
@@ -269,14 +289,15 @@ final class LocalCommitDriver {
     private void closeSlot() {
         locks.onTransactionCompleted();
         slot.close();
+        slotClosed.complete(null);
     }
 
     private List<Step> executeStep(Step step) {
         if (step instanceof Step.Decide decide) {
             return requestDecision(decide.command());
-        } else if (step instanceof Step.CommitOnePhase onePhase) {
+        } else if (step instanceof Step.CommitOnePhase commit) {
             statusListener.accept(Status.STATUS_COMMITTING);
-            Enlistment only = branches.branch(onePhase.number());
+            Enlistment only = branches.branch(commit.number());
             return onOnePhaseResult(only, only.commitOnePhase());
         } else if (step instanceof Step.DecideThere lastResourceStep) {
             return commitLastResource(branches.branch(lastResourceStep.number()), lastResourceStep.prepared());
@@ -317,6 +338,7 @@ final class LocalCommitDriver {
     }
 
     private List<Step> onOnePhaseResult(Enlistment only, OnePhaseEnd result) {
+        onePhase = true;
         branches.recordOnePhaseResult(only, result);
         String description = BranchIncidents.describeResult(only, result);
         if (result.ended() == Ended.MIXED) {

@@ -2,6 +2,7 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.lock.HeldClaim;
+import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.commit.Told;
@@ -137,10 +138,26 @@ final class LocalTerminator implements Terminator {
             handOverToRecovery();
         }
         lifecycle.setResult(result);
+        if (result.kind() == Told.Kind.UNKNOWN) {
+            reportEndOfDoubt();
+        }
         if (!lifecycle.isTakenOverForRollback()) {
             runAfterCompletion();
         }
         return result;
+    }
+
+    private void reportEndOfDoubt() {
+        TransactionMetrics metrics = transaction.metrics();
+        if (metrics == TransactionMetrics.NONE) {
+            return;
+        }
+        LocalCommitDriver driver = commitDriver;
+        if (driver == null || unexpectedFailure != null) {
+            metrics.doubtEnded(false); // A database may have committed without the ledger's knowledge.
+        } else {
+            driver.reportEndOfDoubt(metrics);
+        }
     }
 
     private void runAfterCompletion() {

@@ -99,5 +99,10 @@ public final class GuardedSink implements MetricSink {
         public void ended(Told told) {
             run(() -> transaction.ended(told));
         }
+
+        @Override
+        public void doubtEnded(boolean decided) {
+            run(() -> transaction.doubtEnded(decided));
+        }
     }
 }

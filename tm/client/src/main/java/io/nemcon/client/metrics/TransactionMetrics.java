@@ -36,4 +36,12 @@ public interface TransactionMetrics {
      * undo mode, or after an unknown outcome.
      */
     default void ended(Told told) {}
+
+    /**
+     * Nothing works any more on a transaction that began in this process and {@linkplain #ended ended} with an unknown
+     * outcome. Called at most once.
+     *
+     * @param decided whether the ledger has its outcome; otherwise only the data can tell what became of it
+     */
+    default void doubtEnded(boolean decided) {}
 }

@@ -61,13 +61,14 @@ public final class FakeGroup implements GroupChannel {
 
     private record DeliveryRule(Class<?> kind, Delivery delivery, int times) {}
 
-    private final Ledger ledger = new Ledger();
+    private Ledger ledger = new Ledger();
     private final List<DeliveryRule> rules = new ArrayList<>();
     private final List<Command> proposedCommands = new ArrayList<>();
     private final List<HeldRequest> heldRequests = new ArrayList<>();
     private final AtomicReference<GroupNews> groupListener = new AtomicReference<>();
     private final Map<Class<?>, Runnable> proposalListeners = new ConcurrentHashMap<>();
     private final AtomicInteger awaitedRequestCount = new AtomicInteger();
+    private final Map<Class<?>, Integer> answeredQueries = new ConcurrentHashMap<>();
     private volatile boolean unresponsive;
     private volatile boolean leaderless;
     private long logIndex;
@@ -165,6 +166,17 @@ public final class FakeGroup implements GroupChannel {
         unresponsive = true;
     }
 
+    /** Replaces the ledger with one that knows no session, like a restore from a backup that is older than all. */
+    public synchronized void forgetSessions() {
+        ledger = new Ledger();
+        apply(new Command.FormGroup(new GroupId(0x1234), 1));
+    }
+
+    /** Returns how many queries of this class have been answered. */
+    public synchronized int answeredQueryCount(Class<? extends Query> kind) {
+        return answeredQueries.getOrDefault(kind, 0);
+    }
+
     /** Fails all further requests with "no leader". */
     public void loseLeader() {
         leaderless = true;
@@ -209,6 +221,7 @@ public final class FakeGroup implements GroupChannel {
             return failedFuture(GroupException.Knowledge.NOT_DONE, "no leader");
         }
         synchronized (this) {
+            answeredQueries.merge(query.getClass(), 1, Integer::sum);
             return CompletableFuture.completedFuture(ledger.answer(query));
         }
     }

@@ -4,6 +4,7 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup;
 import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
@@ -44,11 +45,15 @@ final class JtaFixture implements AutoCloseable {
     }
 
     private JtaFixture(JtaConfig config, int transactionsMax, Duration requestTimeout) {
+        this(config, transactionsMax, requestTimeout, MetricSink.NONE);
+    }
+
+    JtaFixture(JtaConfig config, int transactionsMax, Duration requestTimeout, MetricSink metrics) {
         sessions = Sessions.open(
                 Host.real(),
                 group,
                 new SessionConfig("rig", Duration.ofSeconds(10), requestTimeout, transactionsMax, 10_000));
-        manager = new NemconTransactionManager(Host.real(), sessions, new ThreadHolds(), config);
+        manager = new NemconTransactionManager(Host.real(), sessions, new ThreadHolds(), config, metrics);
         enlister = manager.enlister();
     }
 

@@ -69,5 +69,10 @@ record Measured(List<MetricSink> sinks) implements MetricSink {
         public void ended(Told told) {
             tell(one -> one.ended(told));
         }
+
+        @Override
+        public void doubtEnded(boolean decided) {
+            tell(one -> one.doubtEnded(decided));
+        }
     }
 }

@@ -18,7 +18,6 @@ import io.nemcon.client.risk.Risks;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
-import jakarta.transaction.Status;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +33,8 @@ final class TransactionMeters implements MeterBinder, MetricSink {
 
     private static final String HEURISTIC =
             "Transactions with a heuristic outcome: a database committed or rolled back contrary to the decision";
+    private static final String UNRESOLVED =
+            "Transactions whose outcome was reported as unknown, and that the ledger cannot tell either";
     private static final String DEADLOCKS = "Lock requests that failed because of a deadlock";
 
     private final Supplier<Nemcon> nemcon;
@@ -85,6 +86,7 @@ final class TransactionMeters implements MeterBinder, MetricSink {
                     .register(registry);
         }
         counter(registry, "transactions.heuristic", HEURISTIC); // there from the start: alerts look for the first one
+        counter(registry, "transactions.unresolved", UNRESOLVED);
         counter(registry, "locks.deadlocks", DEADLOCKS);
         registries.add(registry);
     }
@@ -181,7 +183,6 @@ final class TransactionMeters implements MeterBinder, MetricSink {
 
         private final long sinceNanos = System.nanoTime();
         private final boolean joined;
-        private boolean unknown;
 
         Timed(boolean joined) {
             this.joined = joined;
@@ -207,15 +208,15 @@ final class TransactionMeters implements MeterBinder, MetricSink {
         }
 
         @Override
-        public synchronized void status(int status) {
-            if (unknown && (status == Status.STATUS_COMMITTED || status == Status.STATUS_ROLLEDBACK)) {
-                unknown = false;
-                inDoubt.decrementAndGet();
+        public void doubtEnded(boolean decided) {
+            inDoubt.decrementAndGet();
+            if (!decided) {
+                count("transactions.unresolved", UNRESOLVED);
             }
         }
 
         @Override
-        public synchronized void ended(Told told) {
+        public void ended(Told told) {
             if (joined) {
                 return; // the process that began it counts it
             }
@@ -228,7 +229,6 @@ final class TransactionMeters implements MeterBinder, MetricSink {
                     "reason",
                     Outcomes.reason(told));
             if (told.kind() == Told.Kind.UNKNOWN) {
-                unknown = true;
                 inDoubt.incrementAndGet();
             } else if (Outcomes.isHeuristic(told)) {
                 count("transactions.heuristic", HEURISTIC);
