@@ -1,5 +1,6 @@
 package io.nemcon.core.recovery;
 
+import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Answer.UnfinishedBranch;
 import io.nemcon.core.text.Durations;
 
@@ -11,12 +12,16 @@ final class IncidentMessages {
     private IncidentMessages() {}
 
     static String decisionForgotten(Listed branch) {
-        String lastResourceHint =
-                branch.requireBranchId() != null && branch.requireBranchId().mayBeDecidedElsewhere()
-                        ? "; one of its databases may have committed the transaction as the last resource, so"
-                                + " check their tables nemcon_decision first"
-                        : "";
-        return "branch '" + branch.text() + "' has been prepared for " + Durations.rounded(branch.preparedAgoMs())
+        boolean mayHaveLastResource = branch.requireBranchId().mayBeDecidedElsewhere()
+                && !branch.decider().equals(DeciderTag.GROUP);
+        String lastResourceHint = mayHaveLastResource
+                ? "; if one of its databases has the table nemcon_decision, check there first whether it has"
+                        + " committed the transaction as the last resource"
+                : "";
+        String state = branch.preparedAgoMs() > 0
+                ? "has been prepared for " + Durations.rounded(branch.preparedAgoMs())
+                : "is prepared";
+        return "branch '" + branch.text() + "' " + state
                 + ", but the group no longer has the decision; an operator must commit or roll it back"
                 + lastResourceHint;
     }
