@@ -137,6 +137,7 @@ class TimeoutTest {
 
     @Test
     void rollbackInBeforeCompletionAfterTimeoutDoesNotDeadlock() throws Exception {
+        manager.setTransactionTimeout(2); // The commit has to begin before the timeout, also on a busy machine.
         manager.begin();
         NemconTransaction transaction = fixture.currentTransaction();
         FakeBranch orders = fixture.enlist("orders");
