@@ -75,7 +75,8 @@ export const database = {
             ["Unfinished", [link(to.page("transactions", { resource: row.resource }), count(row.unfinished, "branch", "branches")),
                 row.oldestUnfinishedSince && [", the oldest decided ", ago(row.oldestUnfinishedSince)]]],
             ["Incidents", row.incidentsOpen ? link(to.page("incidents"), `${row.incidentsOpen} open`) : "none open"],
-            ["Last recovery scan", [row.lastFullScanAt ? ago(row.lastFullScanAt) : "never", row.scanWanted && ", rescan due"]],
+            ["Last recovery scan", row.lastFullScanAt ? [ago(row.lastFullScanAt), row.scanWanted && ", rescan due"]
+                : row.scanWanted ? "first scan due" : "not needed yet"],
         ]),
         report(row),
         hour(row),
