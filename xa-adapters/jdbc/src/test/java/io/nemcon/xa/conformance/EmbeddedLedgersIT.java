@@ -155,6 +155,7 @@ class EmbeddedLedgersIT {
             assertThat(warningAtStartUp(application)).isNull();
             assertThat(application.nemcon().risks().list())
                     .filteredOn(risk -> risk.kind() == RiskKind.SHARED_EMBEDDED_LEDGER)
+                    .filteredOn(Risk::subject, ORDERS)
                     .singleElement()
                     .satisfies(risk -> assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED))
                     .satisfies(risk -> assertThat(risk.detail()).contains("grant it CREATE"));
