@@ -19,6 +19,10 @@ public final class BorrowedConnection {
     /** The head start of the driver's abort, which kills the server's session unless the socket has failed before. */
     private static final long ABORT_GRACE_PERIOD_MS = 500;
 
+    private static final String SOCKET_STAYS_OPEN =
+            "{}: the socket of an aborted connection could not be closed, so its"
+                    + " statement may outlast the transaction's timeout; set socketTimeout for MariaDB's driver";
+
     private final ConnectionPool pool;
     private final Connection connection;
     private boolean filtered = true;
@@ -143,8 +147,11 @@ public final class BorrowedConnection {
         }
         try {
             return MariaDbSocket.of(driver);
-        } catch (SQLException | RuntimeException | LinkageError unavailable) {
-            LOG.debug("{}: the socket of a connection was not found", pool.name(), unavailable);
+        } catch (SQLException closed) {
+            LOG.debug("{}: a connection was closed before its socket was found", pool.name(), closed);
+            return null;
+        } catch (RuntimeException | LinkageError otherDriver) {
+            LOG.warn(SOCKET_STAYS_OPEN, pool.name(), otherDriver);
             return null;
         }
     }
@@ -155,7 +162,7 @@ public final class BorrowedConnection {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception | LinkageError broken) {
-            LOG.debug("{}: the socket of an aborted connection could not be closed", pool.name(), broken);
+            LOG.warn(SOCKET_STAYS_OPEN, pool.name(), broken);
         }
     }
 
