@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +35,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
 
 /**
- * The class files of the application, and the calls between their methods. A folder or archive with tests is left out,
- * because tests look at databases from outside on purpose. Used by one thread during the start.
+ * The class files of the application, and the calls between their methods. Used by one thread during the start.
  */
 final class ApplicationCode {
     /** Limit of the class files that are read. */
     static final int CLASSES_MAX = 20_000;
 
-    /** Limit of the methods that one search through the calls visits. */
-    private static final int VISITS_MAX = 500;
+    /** Where Maven, Gradle, IntelliJ IDEA and Eclipse put compiled tests, and the archives that builds make of them. */
+    private static final Pattern TEST_OUTPUT = Pattern.compile(".*(/test-classes|/(classes/\\w+|bin)/\\w*[tT]est\\w*"
+            + "|/out/test/[^/]+|-(tests|test-fixtures)\\.jar!)/");
+
+    private static final String TEST_COMPONENT = "org.springframework.boot.test.context.TestComponent";
 
     private static final List<String> TEST_LIBRARIES = List.of(
             "org.junit.",
@@ -54,17 +58,21 @@ final class ApplicationCode {
             "org.springframework.boot.test.");
 
     private final Map<String, ClassFile> classes = new TreeMap<>();
+    private final Set<String> inTestOutput = new HashSet<>();
     private final Map<Member, Code> methods = new HashMap<>();
     private final Map<Member, List<Code>> callers = new HashMap<>();
     private final Map<String, List<String>> subtypes = new HashMap<>();
     private final Map<String, Optional<Class<?>>> loaded = new HashMap<>();
+    private final Map<String, Boolean> inactive = new HashMap<>();
     private final @Nullable ClassLoader loader;
     private final Set<Class<?>> beanTypes;
+    private final MappedStatements statements;
 
     /** @param unread gets the name of each package or class that could not be read, and the reason */
     ApplicationCode(
             ApplicationPackages application, ConfigurableListableBeanFactory beans, BiConsumer<String, String> unread) {
         this.loader = beans.getBeanClassLoader();
+        this.statements = MappedStatements.of(beans);
         this.beanTypes = Stream.of(beans.getBeanDefinitionNames())
                 .map(name -> beans.getType(name, false))
                 .filter(Objects::nonNull)
@@ -105,23 +113,29 @@ final class ApplicationCode {
         for (Resource file : files) {
             try {
                 String url = file.getURL().toString();
-                byRoot.computeIfAbsent(url.substring(0, url.lastIndexOf(folder) + 1), root -> new ArrayList<>())
+                byRoot.computeIfAbsent(url.substring(0, url.lastIndexOf("/" + folder) + 1), root -> new ArrayList<>())
                         .add(ClassFile.parse(file.getContentAsByteArray()));
             } catch (IOException failed) {
                 unread.accept(name, file.getFilename() + " could not be read: " + failed.getMessage());
             }
         }
         byRoot.forEach((root, found) -> {
-            if (found.stream().noneMatch(type -> type.uses(TEST_LIBRARIES))) {
-                found.stream()
-                        .filter(type -> application.contain(type.name()))
-                        .forEach(type -> classes.putIfAbsent(type.name(), type));
+            boolean hasTests =
+                    TEST_OUTPUT.matcher(root).matches() && found.stream().anyMatch(type -> type.uses(TEST_LIBRARIES));
+            for (ClassFile type : found) {
+                if (application.contain(type.name()) && classes.putIfAbsent(type.name(), type) == null && hasTests) {
+                    inTestOutput.add(type.name());
+                }
             }
         });
     }
 
     Collection<ClassFile> classes() {
         return classes.values();
+    }
+
+    MappedStatements statements() {
+        return statements;
     }
 
     boolean contains(String name) {
@@ -134,15 +148,27 @@ final class ApplicationCode {
 
     /** Returns the application's classes that are beans. */
     Stream<Class<?>> beanTypes() {
-        return beanTypes.stream().filter(type -> classes.containsKey(type.getName()));
+        return beanTypes.stream().filter(type -> classes.containsKey(type.getName()) && !isInactive(type.getName()));
     }
 
-    /** Whether the class is a component that this context does not have, such as one of another profile. */
+    /**
+     * Whether the class is no part of the running application: a component that this context does not have, such as one
+     * of another profile, or a test or its helper, which looks at databases from outside on purpose.
+     */
     boolean isInactive(String name) {
-        return load(name)
-                .filter(type -> AnnotatedElementUtils.hasAnnotation(type, Component.class))
-                .filter(type -> beanTypes.stream().noneMatch(type::isAssignableFrom))
-                .isPresent();
+        return inactive.computeIfAbsent(name, any -> load(name)
+                .map(type -> inTestOutput.contains(name)
+                        ? !isBean(type) || isTestComponent(type)
+                        : AnnotatedElementUtils.hasAnnotation(type, Component.class) && !isBean(type))
+                .orElse(inTestOutput.contains(name)));
+    }
+
+    private boolean isBean(Class<?> type) {
+        return beanTypes.stream().anyMatch(type::isAssignableFrom);
+    }
+
+    private static boolean isTestComponent(Class<?> type) {
+        return AnnotatedElementUtils.isAnnotated(type, TEST_COMPONENT);
     }
 
     List<Code> callersOf(Code code) {
@@ -150,7 +176,7 @@ final class ApplicationCode {
     }
 
     /** Returns the application's methods among these. A method of an interface has no code. */
-    Stream<Code> calledBy(Collection<Member> uses) {
+    private Stream<Code> calledBy(Collection<Member> uses) {
         return uses.stream().map(this::resolve).flatMap(Optional::stream);
     }
 
@@ -201,11 +227,11 @@ final class ApplicationCode {
         return resolve(new Member(method.getDeclaringClass().getName(), method.getName(), descriptorOf(method)));
     }
 
-    /** Returns the first method and those that can be reached from it, the nearest first. */
-    static Collection<Code> reachable(Code first, Function<Code, Stream<Code>> next) {
+    /** Returns the first methods and all that can be reached from them, the nearest first. */
+    static Collection<Code> reachable(List<Code> first, Function<Code, Stream<Code>> next) {
         Map<Member, Code> seen = new LinkedHashMap<>();
-        Deque<Code> waiting = new ArrayDeque<>(List.of(first));
-        while (!waiting.isEmpty() && seen.size() < VISITS_MAX) {
+        Deque<Code> waiting = new ArrayDeque<>(first);
+        while (!waiting.isEmpty()) {
             Code code = waiting.remove();
             if (seen.putIfAbsent(code.method(), code) == null) {
                 next.apply(code).forEach(waiting::add);

@@ -12,6 +12,9 @@ import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.AntPathMatcher;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -40,23 +43,45 @@ public final class ApplicationPackages {
     public static ApplicationPackages of(ConfigurableListableBeanFactory beans) {
         Set<String> packages =
                 new TreeSet<>(AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of());
-        ApplicationPackages main = new ApplicationPackages(packages);
-        for (String name : beans.getBeanDefinitionNames()) {
-            if (beans.getBeanDefinition(name) instanceof AnnotatedBeanDefinition bean
-                    && bean.getFactoryMethodMetadata() == null
-                    && main.contain(bean.getMetadata().getClassName())) {
-                bean.getMetadata().getAnnotations().stream(ComponentScan.class).forEach(scan -> {
-                    Stream.of(scan.getStringArray("basePackages"))
-                            .flatMap(list -> Stream.of(StringUtils.tokenizeToStringArray(list, ",; \t\n")))
-                            .map(pattern -> pattern.replaceFirst("(\\.\\*+)+$", ""))
-                            .forEach(packages::add);
-                    Stream.of(scan.getStringArray("basePackageClasses"))
-                            .map(ClassUtils::getPackageName)
-                            .forEach(packages::add);
-                });
+        List<AnnotationMetadata> components = Stream.of(beans.getBeanDefinitionNames())
+                .map(beans::getBeanDefinition)
+                .filter(AnnotatedBeanDefinition.class::isInstance)
+                .map(AnnotatedBeanDefinition.class::cast)
+                .filter(bean -> bean.getFactoryMethodMetadata() == null)
+                .map(AnnotatedBeanDefinition::getMetadata)
+                .toList();
+        while (true) { // A scanned class can scan further packages.
+            ApplicationPackages known = new ApplicationPackages(packages);
+            List<String> scanned = components.stream()
+                    .filter(component -> known.contain(component.getClassName()))
+                    .flatMap(component -> component.getAnnotations().stream(ComponentScan.class))
+                    .flatMap(scan -> patternsOf(scan, beans))
+                    .flatMap(pattern -> packagesLike(pattern, components))
+                    .toList();
+            if (!packages.addAll(scanned)) {
+                return known;
             }
         }
-        return new ApplicationPackages(packages);
+    }
+
+    private static Stream<String> patternsOf(
+            MergedAnnotation<ComponentScan> scan, ConfigurableListableBeanFactory beans) {
+        return Stream.concat(
+                Stream.of(scan.getStringArray("basePackages"))
+                        .map(beans::resolveEmbeddedValue)
+                        .flatMap(list -> Stream.of(StringUtils.tokenizeToStringArray(list, ",; \t\n"))),
+                Stream.of(scan.getStringArray("basePackageClasses")).map(ClassUtils::getPackageName));
+    }
+
+    /** A pattern with a wildcard inside stands for the packages in which it has found components. */
+    private static Stream<String> packagesLike(String pattern, List<AnnotationMetadata> components) {
+        String name = pattern.replaceFirst("(\\.\\*+)+$", "");
+        AntPathMatcher matcher = new AntPathMatcher(".");
+        return matcher.isPattern(name)
+                ? components.stream()
+                        .map(component -> ClassUtils.getPackageName(component.getClassName()))
+                        .filter(found -> matcher.match(name + ".**", found))
+                : Stream.of(name);
     }
 
     /** Whether the application has any package. One without {@code @EnableAutoConfiguration} has none. */

@@ -68,15 +68,17 @@ final class Boundaries {
 
     /** Returns the methods of the class that a {@code TransactionTemplate} runs. */
     Stream<Code> callbacksIn(ClassFile type) {
-        return type.methods().stream().flatMap(method -> {
+        Stream<Code> callbacks = type.methods().stream().flatMap(method -> {
             if (method.method().name().startsWith("doInTransaction")
                     && code.isSubtype(type.name(), TransactionCallback.class)) {
                 return Stream.of(method);
             }
             return method.flow().steps().stream()
-                    .filter(step -> isCallback(method, step) && !code.isInactive(type.name()))
+                    .filter(step -> isCallback(method, step))
                     .flatMap(step -> code.implementationsOf(step.called()).stream());
         });
+        // An anonymous class is no bean, and runs if the class around it does.
+        return callbacks.filter(any -> !code.isInactive(type.name().replaceFirst("(\\$\\d+)+$", "")));
     }
 
     private boolean isCallback(Code caller, Step step) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,7 +39,7 @@ final class LibraryCalls {
             + "|org\\.apache\\.ibatis\\.annotations\\.(Insert|Update|Delete)(Provider)?");
     private static final Pattern READING_ANNOTATION = Pattern.compile("org\\.apache\\.ibatis\\.annotations\\.Select.*");
 
-    /** A mapper whose statements are in XML is recognized by its name, and its writing methods by theirs. */
+    /** A mapper that MyBatis does not know yet is recognized by its name, and its writing methods by theirs. */
     private static final Pattern MAPPER = Pattern.compile(".*(Mapper|Dao|DAO)");
 
     private static final Pattern MAPPER_WRITE =
@@ -67,6 +68,12 @@ final class LibraryCalls {
     private boolean isWriter(Member call) {
         Set<String> types =
                 code.load(call.owner()).stream().flatMap(LibraryCalls::namesOf).collect(Collectors.toSet());
+        Optional<Boolean> mapped = types.stream()
+                .flatMap(type -> code.statements().writes(type + "." + call.name()).stream())
+                .reduce(Boolean::logicalOr);
+        if (mapped.isPresent()) {
+            return mapped.get();
+        }
         if (types.stream().anyMatch(OTHER_STORE.asMatchPredicate()) || isAnnotated(call, READING_ANNOTATION)) {
             return false;
         }

@@ -51,7 +51,7 @@ record OwnConnections(ApplicationCode code) {
         if (!createsDataSource(use)) {
             return Stream.of();
         }
-        return ApplicationCode.reachable(method, this::receiversOfResult).stream()
+        return ApplicationCode.reachable(List.of(method), this::receiversOfResult).stream()
                 .filter(holder -> !returnsDataSource(holder) && !mayHandOver(holder));
     }
 
@@ -100,7 +100,7 @@ record OwnConnections(ApplicationCode code) {
             return !ApplicationPackages.startsWithAny(holder.method().returnType(), CLIENTS);
         }
         return ApplicationCode.reachable(
-                        holder,
+                        List.of(holder),
                         method -> method.method().isConstructor() ? Stream.of() : code.callersOf(method).stream())
                 .stream()
                 .anyMatch(caller -> code.isBeanMethod(caller) || suppliesDataSources(code.classOf(caller)));

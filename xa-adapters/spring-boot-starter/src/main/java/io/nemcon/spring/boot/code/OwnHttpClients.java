@@ -4,8 +4,12 @@ import io.nemcon.spring.boot.code.ClassFile.Code;
 import io.nemcon.spring.boot.code.ClassFile.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -69,18 +73,38 @@ final class OwnHttpClients {
     private final ApplicationCode code;
     private final TransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
 
+    private final Map<Member, List<Code>> calls = new HashMap<>();
+
+    /** Only these methods are searched, so that the time does not grow with the square of the application's size. */
+    private final Set<Member> leadingToSender = new HashSet<>();
+
     OwnHttpClients(ApplicationCode code) {
         this.code = code;
     }
 
     /** @param found gets the qualified name of each such method, and what it does */
     void find(BiConsumer<String, String> found) {
-        boolean anyClient = code.classes().stream()
-                .flatMap(type -> type.methods().stream())
-                .anyMatch(method -> Stream.of(Client.values()).anyMatch(client -> client.isCreatedIn(method)));
-        if (anyClient) {
-            code.beanTypes().forEach(type -> find(type, found));
+        List<Code> all =
+                code.classes().stream().flatMap(type -> type.methods().stream()).toList();
+        List<Code> senders = all.stream().filter(this::maySend).toList();
+        if (senders.isEmpty()) {
+            return;
         }
+        Map<Member, List<Code>> callers = new HashMap<>();
+        for (Code caller : all) {
+            calledInTransaction(caller)
+                    .forEach(called -> callers.computeIfAbsent(called.method(), any -> new ArrayList<>(1))
+                            .add(caller));
+        }
+        ApplicationCode.reachable(senders, sender -> callers.getOrDefault(sender.method(), List.of()).stream())
+                .forEach(method -> leadingToSender.add(method.method()));
+        code.beanTypes().forEach(type -> find(type, found));
+    }
+
+    private boolean maySend(Code method) {
+        return Stream.of(Client.values())
+                .anyMatch(client -> client.modifiesIn(method, true)
+                        && code.classOf(method).methods().stream().anyMatch(client::isCreatedIn));
     }
 
     private void find(Class<?> type, BiConsumer<String, String> found) {
@@ -90,13 +114,15 @@ final class OwnHttpClients {
                     && !Modifier.isPrivate(method.getModifiers())
                     && !attribute.isReadOnly()
                     && !MAY_LACK_TRANSACTION.contains(attribute.getPropagationBehavior())) {
-                code.codeOf(method).ifPresent(first -> check(type.getName() + "." + method.getName(), first, found));
+                code.codeOf(method)
+                        .filter(first -> leadingToSender.contains(first.method()))
+                        .ifPresent(first -> check(type.getName() + "." + method.getName(), first, found));
             }
         }
     }
 
     private void check(String name, Code first, BiConsumer<String, String> found) {
-        Collection<Code> reached = ApplicationCode.reachable(first, this::calledInTransaction);
+        Collection<Code> reached = ApplicationCode.reachable(List.of(first), this::calledInTransaction);
         for (Code sender : reached) {
             for (Client client : Client.values()) {
                 if (client.modifiesIn(sender, true) && sendsThroughOwn(client, sender, reached)) {
@@ -133,12 +159,14 @@ final class OwnHttpClients {
     }
 
     private Stream<Code> calledInTransaction(Code caller) {
-        List<Member> calls = caller.uses().stream()
-                .filter(use -> !caller.tasks().contains(use))
-                .toList();
-        return code.calledBy(calls)
-                .filter(called ->
-                        called.method().owner().equals(caller.method().owner()) || !leavesTransaction(called));
+        return calls
+                .computeIfAbsent(caller.method(), any -> caller.uses().stream()
+                        .filter(use -> !caller.tasks().contains(use))
+                        .flatMap(use -> code.implementationsOf(use).stream())
+                        .filter(called ->
+                                called.method().owner().equals(caller.method().owner()) || !leavesTransaction(called))
+                        .toList())
+                .stream();
     }
 
     private boolean leavesTransaction(Code called) {
@@ -146,6 +174,7 @@ final class OwnHttpClients {
                 .filter(method -> {
                     TransactionAttribute own = attributes.getTransactionAttribute(method, method.getDeclaringClass());
                     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                            || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)
                             || (own != null
                                     && own.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
                 })

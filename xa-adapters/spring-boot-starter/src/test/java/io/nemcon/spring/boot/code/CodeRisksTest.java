@@ -103,7 +103,10 @@ class CodeRisksTest {
                 .withPropertyValues("nemcon.risks=refuse")
                 .run(context -> assertThat(risks(context))
                         .extracting(Risk::kind, Risk::status)
-                        .containsExactly(tuple(RiskKind.UNMANAGED_CONNECTION, Risk.Status.NOT_CHECKED)));
+                        .containsExactly(
+                                tuple(RiskKind.UNMANAGED_CONNECTION, Risk.Status.NOT_CHECKED),
+                                tuple(RiskKind.UNDECLARED_SERVICE, Risk.Status.NOT_CHECKED),
+                                tuple(RiskKind.SWALLOWED_EXCEPTION, Risk.Status.NOT_CHECKED)));
     }
 
     private static byte[] bytesOf(Class<?> type) throws IOException {
