@@ -51,8 +51,26 @@ public class Items {
     }
 
     @Transactional
+    public void startJob() {
+        jdbc.update("INSERT INTO job VALUES ('started')");
+    }
+
+    @Transactional
+    public void endJob(String state) {
+        markJob(state);
+    }
+
+    public void markJob(String state) {
+        jdbc.update("UPDATE job SET state = ?", state);
+    }
+
+    @Transactional
     public void reject() {
         throw new IllegalStateException("the item is sold out");
+    }
+
+    public void delete(int id) {
+        jdbc.update("DELETE FROM item WHERE id = ?", id);
     }
 
     @Transactional

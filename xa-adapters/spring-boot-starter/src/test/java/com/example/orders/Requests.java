@@ -152,6 +152,62 @@ public class Requests {
         });
     }
 
+    @PostMapping("/statusInFinally")
+    public void statusInFinally() {
+        items.startJob();
+        try {
+            items.save(-1);
+        } finally {
+            items.endJob("ended");
+        }
+    }
+
+    @PostMapping("/statusInCatch")
+    public void statusInCatch() {
+        items.startJob();
+        try {
+            items.save(-1);
+            items.markJob("done");
+        } catch (DataAccessException failed) {
+            items.markJob("failed");
+        }
+    }
+
+    @PostMapping("/firstPartIsUndone")
+    public void firstPartIsUndone() {
+        items.save(1);
+        try {
+            items.reject();
+        } catch (IllegalStateException failed) {
+            items.delete(1);
+            throw failed;
+        }
+    }
+
+    @PostMapping("/statusLeavesItem")
+    public void statusLeavesItem() {
+        items.startJob();
+        try {
+            items.save(1);
+            items.reject();
+        } finally {
+            items.endJob("ended");
+        }
+    }
+
+    @PostMapping("/statusIgnoresFailure")
+    public void statusIgnoresFailure() {
+        items.startJob();
+        ignoringFailure(items::reject);
+        items.endJob("done");
+    }
+
+    @PostMapping("/onlyStarted")
+    public void onlyStarted() {
+        items.startJob();
+        items.reject();
+    }
+
     private static void ignoringFailure(Runnable work) {
         try {
             work.run();

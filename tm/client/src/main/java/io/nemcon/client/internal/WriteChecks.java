@@ -22,8 +22,8 @@ public final class WriteChecks {
 
     /** Is told, on the writing thread, what has become of a statement that may change rows. It must not throw. */
     public interface Results {
-        /** The statement has run, and may have changed a row. */
-        void onWritten(String resource, boolean autoCommit);
+        /** The statement has run, and may have changed a row. Its text is empty if it is not known. */
+        void onWritten(String resource, String sql, boolean autoCommit);
 
         /** A statement in auto-commit mode has failed. */
         void onAutoCommitFailed(String resource, SQLException failure);
@@ -79,10 +79,10 @@ public final class WriteChecks {
     }
 
     /** Called after a write, with what the driver has returned. An update count of zero is no write. */
-    public void afterWrite(String resource, boolean autoCommit, @Nullable Object result) {
+    public void afterWrite(String resource, String sql, boolean autoCommit, @Nullable Object result) {
         if (!(result instanceof Number rows && rows.longValue() == 0)) {
             for (Results listener : results) {
-                listener.onWritten(resource, autoCommit);
+                listener.onWritten(resource, sql, autoCommit);
             }
         }
     }

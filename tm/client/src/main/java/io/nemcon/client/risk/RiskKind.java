@@ -69,10 +69,10 @@ public enum RiskKind {
                     + "accept the risk for the method's name."),
     /** {@code partial-commit} */
     PARTIAL_COMMIT(
-            "A web request, an `@Async` method or a transaction with its callbacks has committed a part of its work "
-                    + "and has then failed, so that the rest is missing.",
+            "A web request, an `@Async` or `@Scheduled` method, or a transaction with its callbacks has committed a "
+                    + "part of its work and has then failed, so that the rest is missing.",
             "Check the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
-                    + "commit through the outbox."),
+                    + "commit through the outbox. If a method is meant to commit by itself, accept the risk for its name."),
     // Work outside the transaction
 
     /** {@code work-on-other-thread} */

@@ -40,6 +40,7 @@ final class WatchedObject implements InvocationHandler {
     private final @Nullable Object parent;
 
     private boolean preparedChange;
+    private String preparedSql = "";
     private boolean batchedChange;
     private boolean updatable;
 
@@ -146,7 +147,8 @@ final class WatchedObject implements InvocationHandler {
         WriteChecks writes = RiskRegistry.of(check.enlister().risks()).writes();
         try {
             Object result = forward(method, args);
-            writes.afterWrite(check.resource(), true, result);
+            writes.afterWrite(
+                    check.resource(), args != null && args[0] instanceof String sql ? sql : preparedSql, true, result);
             return result;
         } catch (SQLException failed) {
             if (!FailedWrites.isDuplicateKey(failed)) {
@@ -179,6 +181,7 @@ final class WatchedObject implements InvocationHandler {
         WatchedObject child = new WatchedObject(result, check, proxy, session);
         if (isStatement && args != null) {
             child.preparedChange = args[0] instanceof String sql && child.note(sql);
+            child.preparedSql = args[0] instanceof String sql ? sql : "";
             if (!child.preparedChange && args[0] instanceof String sql) {
                 child.preparedLocks = LockUse.of(sql);
             }

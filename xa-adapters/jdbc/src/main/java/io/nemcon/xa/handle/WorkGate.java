@@ -505,7 +505,7 @@ public final class WorkGate {
             throw failed(text, e);
         }
         if (risks != null && changesRows(text)) {
-            risks.registry().writes().afterWrite(risks.resource(), false, result);
+            risks.registry().writes().afterWrite(risks.resource(), text.sql(), false, result);
         }
         if (!text.onlyReads() && RowChanges.isDefinition(text.sql())) {
             catalog.schemaChanged(text.sql());

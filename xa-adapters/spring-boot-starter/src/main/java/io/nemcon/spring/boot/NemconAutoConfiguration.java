@@ -11,6 +11,7 @@ import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
 import io.nemcon.spring.boot.risk.CheckedExceptions;
+import io.nemcon.spring.boot.risk.FailedJobs;
 import io.nemcon.spring.boot.risk.FailedRequests;
 import io.nemcon.spring.boot.risk.IndependentWrites;
 import io.nemcon.spring.boot.risk.KafkaProducers;
@@ -168,6 +169,11 @@ public class NemconAutoConfiguration {
     @Bean
     PartialCommits nemconPartialCommits(Nemcon nemcon, ApplicationPackages application, IndependentWrites independent) {
         return new PartialCommits(nemcon, application, independent);
+    }
+
+    @Bean
+    FailedJobs nemconFailedJobs(Nemcon nemcon, PartialCommits commits, BeanFactory beans) {
+        return new FailedJobs(nemcon, commits, beans);
     }
 
     @Bean

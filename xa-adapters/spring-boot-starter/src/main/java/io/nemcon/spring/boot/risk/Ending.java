@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status of the HTTP response; 0 if there is none
  * @param callerCommits whether a transaction has started the work, and commits without learning of its result
+ * @param runsAgain whether it is a job, whose next run takes up the items that are left
  */
-record Ending(@Nullable Throwable thrown, int status, boolean callerCommits) {
-    static final Ending NORMAL = new Ending(null, 0, false);
+record Ending(@Nullable Throwable thrown, int status, boolean callerCommits, boolean runsAgain) {
+    static final Ending NORMAL = new Ending(null, 0, false, false);
 
     private static final int FIRST_SERVER_ERROR = 500;
 

@@ -49,7 +49,8 @@ public record FailedRequests(PartialCommits commits) implements Filter {
     }
 
     private static Ending endingOf(@Nullable Throwable thrown, ServletResponse response) {
-        Ending ending = new Ending(thrown, response instanceof HttpServletResponse http ? http.getStatus() : 0, false);
+        Ending ending =
+                new Ending(thrown, response instanceof HttpServletResponse http ? http.getStatus() : 0, false, false);
         return ending.causes().stream()
                         .anyMatch(
                                 cause -> DISCONNECTED.contains(cause.getClass().getName()))

@@ -4,13 +4,15 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.WriteChecks;
-import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.spring.boot.code.ApplicationPackages;
+import io.nemcon.spring.boot.code.CatchBlocks;
+import io.nemcon.spring.boot.risk.CommittedTables.Statement;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.util.ClassUtils;
 
 /**
- * Reports {@link Work} of the application that has committed in part. Outside of a web request or an {@code @Async} method, each transaction with
+ * Reports {@link Work} of the application that has committed in part. Outside of a web request, an {@code @Async} method or a job, each transaction with
  * its callbacks is one piece of work. Nothing here refuses or throws. Thread-safe.
  */
 public final class PartialCommits {
@@ -30,6 +32,7 @@ public final class PartialCommits {
     private final TransactionManager transactions;
     private final ApplicationPackages application;
     private final Callers callers;
+    private final CatchBlocks catchBlocks;
     private final IndependentWrites independent;
 
     @SuppressWarnings("ThreadLocalUsage") // Each application context has a client of its own.
@@ -41,6 +44,7 @@ public final class PartialCommits {
         this.transactions = nemcon.transactionManager();
         this.application = application;
         this.callers = new Callers(application);
+        this.catchBlocks = new CatchBlocks(application);
         this.independent = independent;
         if (application.areKnown()) {
             risks.writes().addInTransaction(this::beforeWriteInTransaction);
@@ -51,7 +55,7 @@ public final class PartialCommits {
     /** Begins the calling thread's work, unless it has some. */
     void begin(Object owner, BooleanSupplier isHandlingFailure) {
         if (application.areKnown() && ofThread.get() == null) {
-            ofThread.set(new Work(owner, isHandlingFailure));
+            ofThread.set(new Work(owner, isHandlingFailure, catchBlocks::isInOne));
         }
     }
 
@@ -69,19 +73,26 @@ public final class PartialCommits {
         }
         ofThread.remove();
         String partial = work.describeIfPartial(ending);
-        String subject = handler != null ? handler : work.firstMethod();
-        if (partial != null && subject != null) {
-            report(subject, "a call of " + subject + " " + partial);
+        if (partial != null && !(ending.runsAgain() && work.isBatchWithFailedItem())) {
+            report(handler, work.committers(), partial);
         }
     }
 
-    /** The list names a subject once, but each further call has left other data to look at. */
-    private void report(String subject, String detail) {
-        boolean isListed = !risks.isWorthChecking(RiskKind.PARTIAL_COMMIT, subject);
-        Risk risk = risks.report(RiskKind.PARTIAL_COMMIT, subject, detail);
-        if (isListed && risk.needsAttention()) {
-            LOG.warn("{} again: {}", RiskKind.PARTIAL_COMMIT.id(), detail);
+    /** The risk can be accepted for the handler, or for a method that commits by itself in many handlers. */
+    private void report(@Nullable String handler, List<String> committers, String partial) {
+        boolean areAccepted = !committers.isEmpty()
+                && committers.stream().allMatch(method -> risks.accepts(RiskKind.PARTIAL_COMMIT, method));
+        String unaccepted = committers.stream()
+                .filter(method -> areAccepted || !risks.accepts(RiskKind.PARTIAL_COMMIT, method))
+                .findFirst()
+                .orElse("");
+        String called = handler == null ? unaccepted : handler;
+        String subject = areAccepted ? unaccepted : called;
+        String detail = "a call of " + called + " " + partial;
+        if (!risks.isWorthChecking(RiskKind.PARTIAL_COMMIT, subject)) {
+            LOG.debug("{} again: {}", RiskKind.PARTIAL_COMMIT.id(), detail);
         }
+        risks.report(RiskKind.PARTIAL_COMMIT, subject, detail);
     }
 
     /** Runs an {@code @Async} method, on its executor's thread, as one piece of work. */
@@ -97,7 +108,10 @@ public final class PartialCommits {
             HandedTask task = HandedTask.ofThread(risks);
             boolean callerCannotKnow =
                     call.getMethod().getReturnType() == void.class && task != null && !task.isSubmitterRollingBack();
-            end(call, ClassUtils.getQualifiedMethodName(call.getMethod()), new Ending(thrown, 0, callerCannotKnow));
+            end(
+                    call,
+                    ClassUtils.getQualifiedMethodName(call.getMethod()),
+                    new Ending(thrown, 0, callerCannotKnow, false));
         }
     }
 
@@ -128,7 +142,7 @@ public final class PartialCommits {
     public void beforeCallbacks(Transaction committed) {
         Work work = current();
         Work.Part part = work == null ? null : work.partOf(committed);
-        if (work != null && part != null && part.method != null && part.hasWritten) {
+        if (work != null && part != null && part.method != null && part.hasWritten()) {
             CommitCallbacks.watch(work, application);
         }
     }
@@ -163,7 +177,7 @@ public final class PartialCommits {
 
     private final class Results implements WriteChecks.Results {
         @Override
-        public void onWritten(String resource, boolean autoCommit) {
+        public void onWritten(String resource, String sql, boolean autoCommit) {
             Work work = current();
             if (work == null) {
                 return;
@@ -172,12 +186,12 @@ public final class PartialCommits {
             if (autoCommit) {
                 String method = transaction == null ? callers.ofWrite() : null;
                 if (method != null) {
-                    work.onAutoCommit(method, resource);
+                    work.onAutoCommit(method, new Statement(resource, sql));
                 }
             } else {
                 Work.Part part = transaction == null ? null : work.partOf(transaction);
                 if (part != null) {
-                    part.hasWritten = true;
+                    part.onWritten(new Statement(resource, sql));
                 }
             }
         }

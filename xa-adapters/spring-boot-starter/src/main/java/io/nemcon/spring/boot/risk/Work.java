@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.risk;
 
+import io.nemcon.spring.boot.risk.CommittedTables.Statement;
 import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import java.util.ArrayList;
@@ -14,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has committed and what has failed in one web request, one asynchronous method, or one transaction with its callbacks. A failure is
- * forgotten when the same method succeeds, because that is a retry. Used by one thread.
+ * What has committed and what has failed in one web request, one asynchronous method, one run of a job, or one
+ * transaction with its callbacks. A failure is forgotten when the same method succeeds, because that is a retry. Used by
+ * one thread.
  */
 final class Work {
     /** Limit of the commits, failures and open transactions that are remembered. */
@@ -28,11 +30,21 @@ final class Work {
         /** Null if it is a library's, or is meant to be independent. */
         final @Nullable String method;
 
-        boolean hasWritten;
+        private final boolean isRepair;
+        private final Set<Statement> writes = new LinkedHashSet<>(2);
 
-        private Part(Transaction transaction, @Nullable String method) {
+        private Part(Transaction transaction, @Nullable String method, boolean isRepair) {
             this.transaction = transaction;
             this.method = method;
+            this.isRepair = isRepair;
+        }
+
+        void onWritten(Statement write) {
+            writes.add(writes.size() < CommittedTables.ENTRIES_MAX ? write : CommittedTables.UNKNOWN);
+        }
+
+        boolean hasWritten() {
+            return !writes.isEmpty();
         }
     }
 
@@ -42,6 +54,11 @@ final class Work {
     /** Whether an exception handler is running, whose writes record a failure. */
     private final BooleanSupplier isHandlingFailure;
 
+    private final BooleanSupplier isInCatchBlock;
+
+    private final CommittedTables tables = new CommittedTables();
+    private final Set<String> committers = new LinkedHashSet<>();
+    private boolean hasAutoCommitted;
     private final List<Part> open = new ArrayList<>(1);
     private final Set<String> committed = new LinkedHashSet<>();
 
@@ -51,12 +68,12 @@ final class Work {
     /** The method that has failed before anything had committed. What follows only records that failure. */
     private @Nullable String failedFirst;
 
-    private @Nullable String firstMethod;
     private int runningCallbacks;
     private final Set<Throwable> intended = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
-    Work(Object owner, BooleanSupplier isHandlingFailure) {
+    Work(Object owner, BooleanSupplier isHandlingFailure, BooleanSupplier isInCatchBlock) {
         this.owner = owner;
+        this.isInCatchBlock = isInCatchBlock;
         this.isHandlingFailure = isHandlingFailure;
     }
 
@@ -73,15 +90,23 @@ final class Work {
     void add(Transaction transaction, @Nullable String method) {
         noteEndedTransactions();
         if (open.size() < ENTRIES_MAX) {
-            open.add(new Part(transaction, isHandlingFailure.getAsBoolean() ? null : method));
+            String counted = isHandlingFailure.getAsBoolean() ? null : method;
+            open.add(new Part(transaction, counted, counted != null && isRepairing()));
         }
     }
 
-    void onAutoCommit(String method, String resource) {
+    void onAutoCommit(String method, Statement write) {
         noteEndedTransactions();
         if (!isHandlingFailure.getAsBoolean()) {
-            succeeded(method, "a write of " + method + " to " + resource);
+            tables.add(List.of(write), isRepairing());
+            hasAutoCommitted = true;
+            succeeded(method, "a write of " + method + " to " + write.resource());
         }
+    }
+
+    /** Looks at the stack only if something has committed that could be undone. */
+    private boolean isRepairing() {
+        return !committed.isEmpty() && !tables.isFull() && isInCatchBlock.getAsBoolean();
     }
 
     void onFailure(String method, String description) {
@@ -112,10 +137,14 @@ final class Work {
         return runningCallbacks > 0;
     }
 
-    /** Returns the method that has committed first. */
-    @Nullable
-    String firstMethod() {
-        return firstMethod;
+    /** Returns the methods that have committed, the first one first. */
+    List<String> committers() {
+        return List.copyOf(committers);
+    }
+
+    /** Whether it has called one transactional method for each of several items, and one of those calls has failed. */
+    boolean isBatchWithFailedItem() {
+        return !hasAutoCommitted && committers.size() == 1 && committers.equals(failures.keySet());
     }
 
     /** Says what has committed and what has failed afterwards; null unless there are both. */
@@ -130,7 +159,7 @@ final class Work {
         if (last != null && failedFirst == null && ending.causes().stream().noneMatch(intended::contains)) {
             failed.add("it " + last);
         }
-        return committed.isEmpty() || failed.isEmpty()
+        return committed.isEmpty() || failed.isEmpty() || tables.wereAllWrittenAgain()
                 ? null
                 : "has committed " + String.join(" and ", committed) + ", and then " + String.join(" and ", failed);
     }
@@ -140,7 +169,8 @@ final class Work {
             int status = Transactions.statusOf(part.transaction);
             String method = part.method;
             if (method != null && status == Status.STATUS_COMMITTED) {
-                succeeded(method, part.hasWritten ? "the transaction of " + method : null);
+                tables.add(List.copyOf(part.writes), part.isRepair);
+                succeeded(method, part.hasWritten() ? "the transaction of " + method : null);
             } else if (method != null && status == Status.STATUS_ROLLEDBACK) {
                 failed(method, "the transaction of " + method + " has rolled back");
             }
@@ -157,7 +187,7 @@ final class Work {
             failedFirst = null;
         }
         if (write != null && committed.size() < ENTRIES_MAX) {
-            firstMethod = committed.isEmpty() ? method : firstMethod;
+            committers.add(method);
             committed.add(write);
         }
     }

@@ -15,9 +15,12 @@ import io.nemcon.client.risk.RiskRefusedException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** A write beside a suspended transaction is a risk if the application has asked for it. */
 class IndependentWritesTest {
@@ -72,13 +75,15 @@ class IndependentWritesTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void anAcceptedWriteSurvivesTheRollback(String method, Consumer<Items> write) {
+    @ExtendWith(OutputCaptureExtension.class)
+    void anAcceptedWriteSurvivesTheRollbackWithoutAWarning(String method, Consumer<Items> write, CapturedOutput log) {
         OrdersApplication.with("nemcon.risks=refuse", "nemcon.accepted-risks=independent-write:" + method)
                 .run(context -> {
                     writeAndRollBack(items(context), write);
 
                     assertThat(rows(context)).containsExactly(2);
                     assertThat(risks(context)).extracting(Risk::status).containsExactly(Risk.Status.ACCEPTED);
+                    assertThat(log.getAll()).contains("accepted risk").doesNotContain("WARN");
                 });
     }
 

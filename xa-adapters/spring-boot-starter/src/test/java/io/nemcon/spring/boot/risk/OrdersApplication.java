@@ -53,6 +53,7 @@ final class OrdersApplication {
     static Items items(ApplicationContext context) {
         context.getBean(JdbcTemplate.class).execute("CREATE TABLE IF NOT EXISTS item(id INT CHECK (id > 0))");
         context.getBean(JdbcTemplate.class).execute("CREATE TABLE IF NOT EXISTS locks(id INT)");
+        context.getBean(JdbcTemplate.class).execute("CREATE TABLE IF NOT EXISTS job(state VARCHAR(10))");
         return context.getBean(Items.class);
     }
 

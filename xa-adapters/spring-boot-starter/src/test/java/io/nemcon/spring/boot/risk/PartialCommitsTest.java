@@ -58,6 +58,7 @@ class PartialCommitsTest {
         "errorStatus, refuse, 500, has answered with the status 500",
         "caughtRollback, refuse, 200, Items.reject has rolled back",
         "caughtWrite, refuse, 200, has failed with SQLSTATE 23513",
+        "statusLeavesItem, refuse, 500, Items.reject has rolled back",
         "failedListener, refuse, 200, Items.onSaved has rolled back"
     })
     void aRequestThatFailsAfterACommitIsReportedAndCanBeRepeated(
@@ -77,17 +78,48 @@ class PartialCommitsTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void eachDamagedRequestIsLoggedButTheRemedyOnlyOnce(CapturedOutput log) {
+    void aHandlerIsWarnedOfOnce(CapturedOutput log) {
         OrdersApplication.with("nemcon.risks=refuse").run(context -> {
             for (int i = 0; i < 3; i++) {
                 send(context, "autoCommit");
             }
 
-            assertThat(log.getAll().lines().filter(line -> line.contains("has committed a write")))
-                    .hasSize(3)
-                    .filteredOn(line -> line.contains("risks.md"))
-                    .hasSize(1);
+            assertThat(log.getAll().lines().filter(line -> line.contains("WARN")))
+                    .singleElement()
+                    .asString()
+                    .contains("has committed a write", "risks.md");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"statusIgnoresFailure", "onlyStarted"})
+    void aStatusRowThatNoCatchBlockCorrectsIsReported(String handler) {
+        OrdersApplication.with("nemcon.risks=refuse").run(context -> {
+            send(context, handler);
+
+            assertThat(risks(context))
+                    .extracting(Risk::key, Risk::status)
+                    .containsExactly(
+                            tuple("partial-commit:" + Requests.class.getName() + "." + handler, Risk.Status.OPEN));
+        });
+    }
+
+    @Test
+    void aMethodThatIsMeantToCommitByItselfIsAcceptedForAllHandlersAndHidesNoOtherPart() {
+        String accepted = "partial-commit:" + Items.class.getName() + ".startJob";
+        OrdersApplication.with("nemcon.risks=refuse", "nemcon.accepted-risks=" + accepted)
+                .run(context -> {
+                    send(context, "onlyStarted");
+                    send(context, "statusLeavesItem");
+
+                    assertThat(risks(context))
+                            .extracting(Risk::key, Risk::status)
+                            .containsExactly(
+                                    tuple(accepted, Risk.Status.ACCEPTED),
+                                    tuple(
+                                            "partial-commit:" + Requests.class.getName() + ".statusLeavesItem",
+                                            Risk.Status.OPEN));
+                });
     }
 
     @ParameterizedTest
@@ -103,6 +135,9 @@ class PartialCommitsTest {
         "onlyAdviceWrites, 1",
         "clientLeaves, 1",
         "libraryWrites, 0",
+        "statusInFinally, 0",
+        "statusInCatch, 0",
+        "firstPartIsUndone, 0",
         "acceptedAudit, 2"
     })
     void aCorrectRequestIsNotReported(String handler, int rows) {
