@@ -48,6 +48,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
@@ -137,6 +138,7 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
+    @Lazy(false)
     ConfigurationRisks nemconConfigurationRisks(
             Nemcon nemcon,
             NemconProperties properties,
@@ -152,8 +154,10 @@ public class NemconAutoConfiguration {
 
     @Bean
     static CheckedExceptions nemconCheckedExceptions(
-            ObjectProvider<TransactionalMethods> methods, ObjectProvider<PartialCommits> parts) {
-        return new CheckedExceptions(methods, parts);
+            ObjectProvider<TransactionalMethods> methods,
+            ObjectProvider<PartialCommits> parts,
+            ConfigurableListableBeanFactory beans) {
+        return new CheckedExceptions(methods, parts, beans);
     }
 
     @Bean
@@ -341,7 +345,7 @@ public class NemconAutoConfiguration {
     @ConditionalOnClass(name = "org.springframework.kafka.core.KafkaTemplate")
     static class Kafka {
         @Bean
-        static KafkaProducers nemconKafkaProducers(BeanFactory beans) {
+        static KafkaProducers nemconKafkaProducers(ConfigurableListableBeanFactory beans) {
             return new KafkaProducers(beans);
         }
     }
@@ -350,7 +354,7 @@ public class NemconAutoConfiguration {
     @ConditionalOnClass(name = "org.springframework.amqp.rabbit.core.RabbitTemplate")
     static class Rabbit {
         @Bean
-        static RabbitTemplates nemconRabbitTemplates(BeanFactory beans) {
+        static RabbitTemplates nemconRabbitTemplates(ConfigurableListableBeanFactory beans) {
             return new RabbitTemplates(beans);
         }
     }

@@ -1,19 +1,18 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.jpa.Enlistments;
+import io.nemcon.spring.boot.risk.BeanWatcher;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.ObjectFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
@@ -24,7 +23,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
  * would commit by itself, and no rollback would reach it. They stay as they are if the application's own transaction
  * managers are in charge. Runs before post-processors that decorate data sources.
  */
-final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityOrdered {
 
     private final ConfigurableListableBeanFactory beans;
 
@@ -36,6 +35,7 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
     private final boolean joinsManagers;
 
     OwnDataSources(ConfigurableListableBeanFactory beans, boolean joinsManagers) {
+        super(RiskKind.CONNECTION_OUTSIDE_TRANSACTION, beans);
         this.beans = beans;
         this.joinsManagers = joinsManagers;
     }
@@ -46,8 +46,19 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
     }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!(bean instanceof DataSource source) || bean instanceof NemconDataSource || bean instanceof ScopedObject) {
+    protected boolean concerns(Object bean) {
+        return bean instanceof DataSource;
+    }
+
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
+        return !isNemconInCharge() || DataSourceEnlister.isEnlisted((DataSource) bean);
+    }
+
+    @Override
+    protected Object watch(Object bean, String name) {
+        DataSource source = (DataSource) bean;
+        if (source instanceof NemconDataSource) {
             return bean;
         }
         // Spring Boot's pool takes part in the transactions of UserTransaction even beside the application's managers.
@@ -105,6 +116,7 @@ final class OwnDataSources implements Enlistments, BeanPostProcessor, PriorityOr
     /** A bean that is declared by an interface shows only now that it is a JTA transaction manager. */
     @Override
     public void afterSingletonsInstantiated() {
+        super.afterSingletonsInstantiated();
         String[] managers = beans.getBeanNamesForType(JtaTransactionManager.class, true, false);
         if (managers.length > 0 && !left.isEmpty()) {
             throw new UnsafeBeanException(

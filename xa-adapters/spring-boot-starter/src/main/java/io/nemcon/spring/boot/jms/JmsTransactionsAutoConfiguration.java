@@ -1,7 +1,6 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.spring.boot.ClosedLast;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.Recoverables;
@@ -67,17 +66,22 @@ public class JmsTransactionsAutoConfiguration {
     }
 
     @Bean
+    static LateListeners nemconLateListeners(ListenerContainers containers) {
+        return new LateListeners(containers);
+    }
+
+    @Bean
     static OwnConnectionFactories nemconOwnConnectionFactories(BeanFactory beans) {
         return new OwnConnectionFactories(beans);
     }
 
     @Bean
-    static WatchedTemplates nemconWatchedTemplates(BeanFactory beans) {
+    static WatchedTemplates nemconWatchedTemplates(ConfigurableListableBeanFactory beans) {
         return new WatchedTemplates(beans);
     }
 
     @Bean
-    UnwatchedFactories nemconUnwatchedFactories(ConfigurableListableBeanFactory beans, Nemcon nemcon) {
-        return new UnwatchedFactories(beans, RiskRegistry.of(nemcon.risks()));
+    static UnwatchedFactories nemconUnwatchedFactories(ConfigurableListableBeanFactory beans) {
+        return new UnwatchedFactories(beans);
     }
 }

@@ -7,14 +7,19 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Topic;
 import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -60,6 +65,11 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     /** The names of the container beans being initialized whose low cache level is the application's own choice. */
     private final Set<String> uncachedBeans = ConcurrentHashMap.newKeySet();
 
+    /** The containers of the registries that have been checked. */
+    private final Set<AbstractMessageListenerContainer> checked =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private volatile Collection<JmsListenerEndpointRegistry> registries = List.of();
     private volatile boolean running;
 
     ListenerContainers(ListableBeanFactory beans, Environment environment) {
@@ -116,25 +126,46 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     /** Adapts the containers of factories that are no beans, and checks all containers, before they start. */
     @Override
     public void start() {
+        registries = beans.getBeansOfType(JmsListenerEndpointRegistry.class).values();
+        checked.clear();
+        checkRegisteredContainers();
+        beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
+                .forEach(this::check);
         running = true;
-        ListenerRisks risks =
-                new ListenerRisks(RiskRegistry.of(beans.getBean(Nemcon.class).risks()), hasEnlistedBroker());
-        for (JmsListenerEndpointRegistry registry :
-                beans.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
+    }
+
+    /** Checks a bean that was created after the start if it is a container, and the containers of its methods. */
+    void checkLateContainers(Object bean, String name) {
+        if (running) {
+            checkRegisteredContainers();
+            if (bean instanceof AbstractMessageListenerContainer container) {
+                check(name, container);
+            }
+        }
+    }
+
+    private void checkRegisteredContainers() {
+        for (JmsListenerEndpointRegistry registry : registries) {
             for (String id : registry.getListenerContainerIds()) {
-                if (registry.getListenerContainer(id) instanceof AbstractMessageListenerContainer container) {
+                if (registry.getListenerContainer(id) instanceof AbstractMessageListenerContainer container
+                        && checked.add(container)) {
                     if (container instanceof DefaultMessageListenerContainer polling && !polling.isRunning()) {
                         adapt(polling, false);
                     }
-                    check(risks, id, container);
+                    try {
+                        check(id, container);
+                    } catch (RiskRefusedException refused) {
+                        container.stop(); // After the start, the registry starts a container at once.
+                        throw refused;
+                    }
                 }
             }
         }
-        beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
-                .forEach((name, container) -> check(risks, name, container));
     }
 
-    private static void check(ListenerRisks risks, String id, AbstractMessageListenerContainer container) {
+    private void check(String id, AbstractMessageListenerContainer container) {
+        ListenerRisks risks =
+                new ListenerRisks(RiskRegistry.of(beans.getBean(Nemcon.class).risks()), hasEnlistedBroker());
         PlatformTransactionManager manager =
                 container instanceof DefaultMessageListenerContainer polling ? transactionManagerOf(polling) : null;
         risks.check(

@@ -7,6 +7,8 @@ import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jms.connection.DelegatingConnectionFactory;
+import org.springframework.jms.connection.SingleConnectionFactory;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -57,6 +59,12 @@ record ListenerRisks(RiskRegistry risks, boolean hasEnlistedBroker) {
                     listener
                             + " receives from a factory that is not Nemcon's, as it does without Nemcon, so a message may be"
                             + " redelivered after its work has committed" + USE_XA);
+        } else if (!isOrWrapsNemcons(connections)) {
+            risks.notChecked(
+                    RiskKind.LISTENER_OUTSIDE_TRANSACTION,
+                    subject,
+                    listener + " has a " + connections.getClass().getName() + ", and Nemcon cannot see whether that is"
+                            + " a wrapper around a factory that takes part in transactions" + USE_XA);
         }
         if (beginsJta && !enlisting && !keepsConsumer(container)) {
             risks.check(
@@ -66,6 +74,14 @@ record ListenerRisks(RiskRegistry risks, boolean hasEnlistedBroker) {
                             + " exclusive consumers or redelivery delays. Leave its cache level at the default"
                             + USE_XA);
         }
+    }
+
+    private static boolean isOrWrapsNemcons(@Nullable ConnectionFactory connections) {
+        return connections instanceof TransactionalConnectionFactory
+                || (connections instanceof SingleConnectionFactory single
+                        && isOrWrapsNemcons(single.getTargetConnectionFactory()))
+                || (connections instanceof DelegatingConnectionFactory wrapper
+                        && isOrWrapsNemcons(wrapper.getTargetConnectionFactory()));
     }
 
     private static boolean keepsConsumer(AbstractMessageListenerContainer container) {

@@ -5,6 +5,7 @@ import io.nemcon.client.risk.RiskKind;
 import io.nemcon.jms.TransactionalConnectionFactory;
 import io.nemcon.jms.internal.EnlistingMetaData;
 import io.nemcon.jms.internal.MessageRisks;
+import io.nemcon.spring.boot.risk.BeanWatcher;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -12,8 +13,7 @@ import java.lang.reflect.Modifier;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.Ordered;
 import org.springframework.jms.core.JmsMessagingTemplate;
@@ -26,11 +26,12 @@ import org.springframework.util.function.SingletonSupplier;
  * Reports a {@code JmsTemplate} bean that uses a broker without XA in a transaction. Only the template's factory is
  * wrapped, so that beans keep their types, and callbacks get the broker's own sessions.
  */
-final class WatchedTemplates implements BeanPostProcessor, Ordered {
+final class WatchedTemplates extends BeanWatcher implements Ordered {
 
     private final Supplier<MessageRisks> risks;
 
-    WatchedTemplates(BeanFactory beans) {
+    WatchedTemplates(ConfigurableListableBeanFactory beans) {
+        super(RiskKind.BROKER_WITHOUT_XA, beans);
         this.risks = SingletonSupplier.of(() -> new MessageRisks(beans.getBean(Nemcon.class)));
     }
 
@@ -41,7 +42,18 @@ final class WatchedTemplates implements BeanPostProcessor, Ordered {
     }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
+    protected boolean concerns(Object bean) {
+        return bean instanceof JmsTemplate || bean instanceof JmsMessagingTemplate;
+    }
+
+    /** Another bean may have given the template another factory. */
+    @Override
+    protected void watchAgain(Object bean, String name) {
+        watchInPlace(bean, name);
+    }
+
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
         JmsTemplate template = bean instanceof JmsMessagingTemplate messaging
                 ? messaging.getJmsTemplate()
                 : bean instanceof JmsTemplate plain ? plain : null;
@@ -51,7 +63,7 @@ final class WatchedTemplates implements BeanPostProcessor, Ordered {
                 && !(connections instanceof TransactionalConnectionFactory || connections instanceof Watched)) {
             template.setConnectionFactory(watched(connections, name));
         }
-        return bean;
+        return true;
     }
 
     /** Spring takes it for the factory behind it, so that the template still finds a listener's session. */

@@ -1,9 +1,10 @@
 package io.nemcon.spring.boot.risk;
 
+import io.nemcon.client.risk.RiskKind;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.NoTransactionException;
@@ -13,18 +14,21 @@ import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
-import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ClassUtils;
 
 /**
  * Watches for the moment in which Spring decides to commit after a checked exception, without having been told to.
- * It wraps the attributes that each transaction interceptor uses. Thread-safe.
+ * It wraps the attributes that each transaction interceptor or aspect uses. Thread-safe.
  */
-public final class CheckedExceptions implements BeanPostProcessor, PriorityOrdered {
+public final class CheckedExceptions extends BeanWatcher implements PriorityOrdered {
     private final ObjectProvider<TransactionalMethods> methods;
     private final ObjectProvider<PartialCommits> parts;
 
-    public CheckedExceptions(ObjectProvider<TransactionalMethods> methods, ObjectProvider<PartialCommits> parts) {
+    public CheckedExceptions(
+            ObjectProvider<TransactionalMethods> methods,
+            ObjectProvider<PartialCommits> parts,
+            ConfigurableListableBeanFactory beans) {
+        super(RiskKind.COMMIT_AFTER_EXCEPTION, beans);
         this.parts = parts;
         this.methods = methods;
     }
@@ -35,14 +39,20 @@ public final class CheckedExceptions implements BeanPostProcessor, PriorityOrder
     }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof TransactionInterceptor interceptor) {
-            TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
-            if (source != null) {
-                interceptor.setTransactionAttributeSource(new WatchedSource(source));
-            }
+    protected boolean concerns(Object bean) {
+        return bean instanceof TransactionAspectSupport;
+    }
+
+    /** AspectJ's aspect outlives its context, so it may have the wrapper of an earlier one. */
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
+        TransactionAspectSupport interceptor = (TransactionAspectSupport) bean;
+        TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
+        if (source != null) {
+            interceptor.setTransactionAttributeSource(
+                    new WatchedSource(source instanceof WatchedSource earlier ? earlier.source : source));
         }
-        return bean;
+        return true;
     }
 
     private final class WatchedSource implements TransactionAttributeSource {

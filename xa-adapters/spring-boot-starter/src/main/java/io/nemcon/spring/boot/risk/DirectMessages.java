@@ -37,10 +37,6 @@ final class DirectMessages {
         }
     }
 
-    void notChecked(String bean, String reason) {
-        RiskRegistry.of(nemcon.get().risks()).notChecked(RiskKind.BROKER_WITHOUT_XA, bean, reason);
-    }
-
     private void check(String bean, String broker, TransactionControl control) {
         try {
             RiskRegistry.of(nemcon.get().risks())

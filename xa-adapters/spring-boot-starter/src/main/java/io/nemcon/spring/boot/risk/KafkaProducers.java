@@ -1,66 +1,72 @@
 package io.nemcon.spring.boot.risk;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import io.nemcon.client.risk.RiskKind;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.clients.producer.Producer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.core.ProducerPostProcessor;
 
 /** Watches the producers of Spring Kafka's factory beans, and of the factories behind its template beans. */
-public final class KafkaProducers implements BeanPostProcessor, SmartInitializingSingleton {
+public final class KafkaProducers extends BeanWatcher implements Ordered {
     private final DirectMessages messages;
 
-    /** These are reported after the start, because a post-processor must not create the client early. */
-    private final Set<String> unwatched = ConcurrentHashMap.newKeySet();
-
-    private volatile boolean started;
-
-    public KafkaProducers(BeanFactory beans) {
+    public KafkaProducers(ConfigurableListableBeanFactory beans) {
+        super(RiskKind.BROKER_WITHOUT_XA, beans);
         this.messages = new DirectMessages(beans);
     }
 
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        if (bean instanceof ProducerFactory<?, ?> factory) {
-            watch(factory, name);
-        } else if (bean instanceof KafkaTemplate<?, ?> template) {
-            watch(template.getProducerFactory(), name);
-        }
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    protected boolean concerns(Object bean) {
+        return bean instanceof ProducerFactory || bean instanceof KafkaTemplate;
+    }
+
+    @Override
+    protected Object watch(Object bean, String name) {
+        addWatcher(factoryOf(bean), name);
         return bean;
     }
 
-    private <K, V> void watch(ProducerFactory<K, V> factory, String name) {
+    /** A factory that is in use may keep a producer, which no later post-processor gets. */
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
+        ProducerFactory<?, ?> factory = factoryOf(bean);
+        boolean wasWatched = factory == null || isWatched(factory);
+        addWatcher(factory, name);
+        return wasWatched;
+    }
+
+    private static @Nullable ProducerFactory<?, ?> factoryOf(Object bean) {
+        return bean instanceof KafkaTemplate<?, ?> template
+                ? template.getProducerFactory()
+                : (ProducerFactory<?, ?>) bean;
+    }
+
+    private <K, V> void addWatcher(@Nullable ProducerFactory<K, V> factory, String name) {
         if (factory == null || isWatched(factory)) {
             return;
         }
         factory.addPostProcessor(new Watcher<>(messages, name));
         if (!isWatched(factory)) {
-            unwatched.add(name);
-            if (started) {
-                reportUnwatched(name);
-            }
+            notChecked(
+                    name,
+                    "its ProducerFactory takes no post-processors, so its messages to Kafka are not seen. Use a"
+                            + " DefaultKafkaProducerFactory");
         }
     }
 
     private static boolean isWatched(ProducerFactory<?, ?> factory) {
         return factory.getPostProcessors().stream().anyMatch(Watcher.class::isInstance);
-    }
-
-    @Override
-    public void afterSingletonsInstantiated() {
-        started = true;
-        unwatched.forEach(this::reportUnwatched);
-    }
-
-    private void reportUnwatched(String bean) {
-        messages.notChecked(
-                bean, "its ProducerFactory takes no post-processors, so its messages to Kafka are not seen");
     }
 
     private record Watcher<K, V>(DirectMessages messages, String bean) implements ProducerPostProcessor<K, V> {

@@ -1,19 +1,20 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.IndependentWork;
 import io.nemcon.spring.boot.risk.PartialCommits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 
 /**
- * Gives out the {@link IndependentWork} bean once all singletons exist. Clients and executors may be used while beans
- * are created, and must not create Nemcon's client then. Thread-safe.
+ * Gives out the checks as soon as Nemcon's client exists. Clients and executors may be used while beans are created,
+ * and must not create it then. Thread-safe.
  */
-final class DeferredChecks implements SmartInitializingSingleton {
+final class DeferredChecks implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
     private final BeanFactory beans;
     private volatile @Nullable IndependentWork work;
@@ -24,26 +25,36 @@ final class DeferredChecks implements SmartInitializingSingleton {
     }
 
     @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Nemcon nemcon && work == null) {
+            work = IndependentWork.of(nemcon);
+        } else if (bean instanceof PartialCommits commits) {
+            partialCommits = commits;
+        }
+        return bean;
+    }
+
+    @Override
     public void afterSingletonsInstantiated() {
         work = beans.getBean(IndependentWork.class);
         partialCommits = beans.getBeanProvider(PartialCommits.class).getIfAvailable();
     }
 
-    /** Returns null during start-up. */
+    /** Returns null until that bean exists. */
     @Nullable
     PartialCommits partialCommits() {
         return partialCommits;
     }
 
-    /** Returns null during start-up, and if the calling thread works for no transaction. */
+    /** Returns null if the calling thread works for no transaction. */
     @Nullable
     IndependentWork inTransaction() {
         IndependentWork current = work;
         return current != null && current.ofThisThread().isInTransaction() ? current : null;
-    }
-
-    /** Only once all singletons exist. */
-    void notChecked(RiskKind kind, String subject, String reason) {
-        RiskRegistry.of(beans.getBean(Nemcon.class).risks()).notChecked(kind, subject, reason);
     }
 }

@@ -5,11 +5,7 @@ import io.nemcon.services.CalledServices;
 import io.nemcon.services.IndependentWork;
 import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
-import io.nemcon.spring.boot.code.ApplicationPackages;
-import io.nemcon.spring.boot.code.BeanFields;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,7 +16,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.grpc.client.GlobalClientInterceptor;
-import org.springframework.web.client.RestOperations;
 
 /**
  * Applies {@link IndependentWork} to the clients and executors of every application, whatever its settings for
@@ -44,13 +39,14 @@ class IndependentWorkConfiguration {
     }
 
     @Bean
-    static ReportingExecutors nemconReportingExecutors(DeferredChecks checks) {
-        return new ReportingExecutors(checks);
+    static ReportingExecutors nemconReportingExecutors(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+        return new ReportingExecutors(checks, beans);
     }
 
     @Bean
-    static ReportingAsyncMethods nemconReportingAsyncMethods(DeferredChecks checks) {
-        return new ReportingAsyncMethods(checks);
+    static ReportingAsyncMethods nemconReportingAsyncMethods(
+            DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+        return new ReportingAsyncMethods(checks, beans);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -58,18 +54,8 @@ class IndependentWorkConfiguration {
     static class BlockingHttpClients {
 
         @Bean
-        static RestClientCheck nemconRestClientCheck(DeferredChecks checks) {
-            return new RestClientCheck(checks);
-        }
-
-        /** A template in a field can be watched like a bean, because it is mutable. */
-        @Bean
-        SmartInitializingSingleton nemconRestTemplatesInFields(
-                RestClientCheck check,
-                ObjectProvider<ApplicationPackages> application,
-                ConfigurableListableBeanFactory beans) {
-            return () -> application.ifAvailable(packages ->
-                    BeanFields.of(beans, packages, RestOperations.class).forEach(field -> check.addTo(field.value())));
+        static RestClientCheck nemconRestClientCheck(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+            return new RestClientCheck(checks, beans);
         }
     }
 
@@ -78,8 +64,8 @@ class IndependentWorkConfiguration {
     static class Mail {
 
         @Bean
-        static MailSenders nemconMailSenders(DeferredChecks checks) {
-            return new MailSenders(checks);
+        static MailSenders nemconMailSenders(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+            return new MailSenders(checks, beans);
         }
     }
 
@@ -88,8 +74,8 @@ class IndependentWorkConfiguration {
     static class ReactiveHttpClients {
 
         @Bean
-        static WebClientCheck nemconWebClientCheck(DeferredChecks checks) {
-            return new WebClientCheck(checks);
+        static WebClientCheck nemconWebClientCheck(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+            return new WebClientCheck(checks, beans);
         }
     }
 

@@ -1,9 +1,12 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.IndependentWork;
+import io.nemcon.spring.boot.risk.BeanWatcher;
 import io.nemcon.spring.boot.risk.PartialCommits;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +14,7 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ClassUtils;
 
@@ -20,20 +23,32 @@ import org.springframework.util.ClassUtils;
  * interceptor runs before Spring's, on the caller's thread, and two after it, on the executor's. This post-processor has
  * no order, so that it follows the one that creates the proxies. Thread-safe.
  */
-final class ReportingAsyncMethods implements BeanPostProcessor {
+final class ReportingAsyncMethods extends BeanWatcher {
 
     private static final String CHECKED_CALL = ReportingAsyncMethods.class.getName();
 
     private final DeferredChecks checks;
 
-    ReportingAsyncMethods(DeferredChecks checks) {
+    ReportingAsyncMethods(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+        super(RiskKind.WORK_ON_OTHER_THREAD, beans);
         this.checks = checks;
     }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!(bean instanceof Advised proxy) || proxy.isFrozen()) {
-            return bean;
+    protected boolean concerns(Object bean) {
+        return bean instanceof Advised proxy
+                && Stream.of(proxy.getAdvisors()).anyMatch(AsyncAnnotationAdvisor.class::isInstance);
+    }
+
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
+        Advised proxy = (Advised) bean;
+        if (proxy.isFrozen()) {
+            notChecked(
+                    name,
+                    "The @Async methods of the bean '" + name
+                            + "' are not seen, because its proxy is frozen. Do not freeze it");
+            return true;
         }
         Advisor[] advisors = proxy.getAdvisors();
         for (int index = advisors.length - 1; index >= 0; index--) {
@@ -46,7 +61,7 @@ final class ReportingAsyncMethods implements BeanPostProcessor {
                 proxy.addAdvisor(index, new DefaultPointcutAdvisor(async.getPointcut(), before));
             }
         }
-        return bean;
+        return true;
     }
 
     private @Nullable Object onCallersThread(MethodInvocation call) throws Throwable {

@@ -40,12 +40,22 @@ record UnjoinedGrpcCalls(UnjoinedCalls calls) implements ServerInterceptor {
                 super.close(status, trailers);
             }
         };
+        String method = call.getMethodDescriptor().getFullMethodName();
+        String subject = method.replace('/', ':');
         return new SimpleForwardingServerCallListener<>(next.startCall(withReceipt, headers)) {
+            /** A method with a stream of requests does its work here. */
+            @Override
+            @SuppressWarnings("try") // the scope only has to be closed
+            public void onMessage(Q message) {
+                try (WriteChecks.Scope suspected = calls.suspectWrites(subject, method)) {
+                    super.onMessage(message);
+                }
+            }
+
             @Override
             @SuppressWarnings("try") // the scope only has to be closed
             public void onHalfClose() {
-                String method = call.getMethodDescriptor().getFullMethodName();
-                try (WriteChecks.Scope suspected = calls.suspectWrites(method.replace('/', ':'), method);
+                try (WriteChecks.Scope suspected = calls.suspectWrites(subject, method);
                         JoinedScope guarded = calls.guard(method)) {
                     super.onHalfClose();
                 }

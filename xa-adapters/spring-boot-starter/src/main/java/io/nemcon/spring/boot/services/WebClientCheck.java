@@ -1,10 +1,13 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.IndependentWork;
 import io.nemcon.services.webflux.PropagatingWebClient;
+import io.nemcon.spring.boot.risk.BeanWatcher;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.Ordered;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
@@ -13,7 +16,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
 
 /** Checks the requests of each {@code WebClient} that does not propagate transactions. Thread-safe. */
-final class WebClientCheck implements BeanPostProcessor {
+final class WebClientCheck extends BeanWatcher implements Ordered {
 
     private static final String DEFAULT_CLIENT = "org.springframework.web.reactive.function.client.DefaultWebClient";
 
@@ -27,19 +30,57 @@ final class WebClientCheck implements BeanPostProcessor {
 
     private final DeferredChecks checks;
 
-    WebClientCheck(DeferredChecks checks) {
+    WebClientCheck(DeferredChecks checks, ConfigurableListableBeanFactory beans) {
+        super(RiskKind.UNDECLARED_SERVICE, beans);
         this.checks = checks;
+    }
+
+    @Override
+    protected boolean concerns(Object bean) {
+        return bean instanceof WebClient || bean instanceof WebClient.Builder;
+    }
+
+    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
+    }
+
+    /** This comes before Spring Cloud's load balancer, and before the bean's own initialization. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        addTo(bean);
+        return bean;
     }
 
     /** A {@code WebClient} is immutable, so one that lacks the check is replaced by a copy. */
     @Override
-    public Object postProcessBeforeInitialization(Object bean, String name) {
+    protected Object watch(Object bean, String name) {
         if (bean instanceof WebClient client && client.getClass().getName().equals(DEFAULT_CLIENT)) {
             WebClient.Builder copy = client.mutate();
             return addTo(copy) ? copy.build() : bean;
         }
-        addTo(bean);
+        if (!watchInPlace(bean, name)) {
+            notChecked(
+                    name,
+                    "The requests of the bean '" + name + "' are not seen, because it is a "
+                            + bean.getClass().getName()
+                            + ". Create the client behind it with Spring Boot's builder, or declare that as a bean");
+        }
         return bean;
+    }
+
+    @Override
+    protected boolean watchInPlace(Object bean, String name) {
+        if (bean instanceof WebClient client) {
+            try {
+                return !addTo(client.mutate());
+            } catch (UnsupportedOperationException doesNotTell) {
+                return false;
+            }
+        }
+        addTo(bean);
+        return true;
     }
 
     /** Adds the check to a builder, and returns whether that lacked it. Ignores other objects. */

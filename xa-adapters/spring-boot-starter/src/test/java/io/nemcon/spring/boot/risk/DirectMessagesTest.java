@@ -25,9 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.rabbit.connection.Connection;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
@@ -89,6 +91,22 @@ class DirectMessagesTest {
                         context.getBean(Nemcon.class).risks().list())
                 .extracting(Risk::key, Risk::status)
                 .containsExactly(tuple("broker-without-xa:own", Risk.Status.NOT_CHECKED)));
+    }
+
+    static class OwnProcessors {
+        @Bean
+        InitializingBean tracing(RabbitTemplate template) {
+            return () -> template.setBeforePublishPostProcessors(message -> message);
+        }
+    }
+
+    @Test
+    void aRabbitTemplateIsWatchedAlthoughAnotherBeanHasReplacedItsPostProcessors() {
+        application.withUserConfiguration(OwnProcessors.class).run(context -> {
+            assertThatThrownBy(() -> transaction(context).executeWithoutResult(status -> send(context, "rabbit")))
+                    .hasStackTraceContaining("refused risk broker-without-xa:rabbit");
+            assertThat(sent).hasValue(0);
+        });
     }
 
     private static TransactionTemplate transaction(ApplicationContext context) {

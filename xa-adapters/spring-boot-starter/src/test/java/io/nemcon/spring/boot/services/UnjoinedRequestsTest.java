@@ -29,6 +29,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
@@ -169,17 +170,25 @@ class UnjoinedRequestsTest {
                 });
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"UNARY", "CLIENT_STREAMING"})
     @SuppressWarnings("unchecked") // of the mock
-    void aGrpcCallThatIsNotJoinedStoresNothing() {
+    void aGrpcCallThatIsNotJoinedStoresNothing(MethodDescriptor.MethodType type) {
         application.withPropertyValues("nemcon.services.join=never").run(context -> {
             Service service = new Service(context);
             MethodDescriptor.Marshaller<String> text = mock(MethodDescriptor.Marshaller.class);
             ServerCall<String, String> call = new UnansweredCall(MethodDescriptor.newBuilder(text, text)
-                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setType(type)
                     .setFullMethodName("shop.Stock/Take")
                     .build());
             ServerCallHandler<String, String> writing = (served, headers) -> new ServerCall.Listener<>() {
+                @Override
+                public void onMessage(String message) {
+                    if (!type.clientSendsOneMessage()) {
+                        service.write();
+                    }
+                }
+
                 @Override
                 public void onHalfClose() {
                     service.write();
@@ -190,9 +199,10 @@ class UnjoinedRequestsTest {
                         Metadata headers = new Metadata();
                         service.headers.forEach((name, value) ->
                                 headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
-                        context.getBean(UnjoinedGrpcCalls.class)
-                                .interceptCall(call, headers, writing)
-                                .onHalfClose();
+                        ServerCall.Listener<String> listener =
+                                context.getBean(UnjoinedGrpcCalls.class).interceptCall(call, headers, writing);
+                        listener.onMessage("an item");
+                        listener.onHalfClose();
                     }))
                     .hasRootCauseInstanceOf(RiskRefusedException.class);
 
