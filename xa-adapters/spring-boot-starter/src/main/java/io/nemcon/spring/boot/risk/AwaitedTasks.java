@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.risk;
 
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskPolicy;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,11 @@ final class AwaitedTasks {
             "java.util.concurrent.FutureTask");
 
     private final Set<Thread> inTransaction = ConcurrentHashMap.newKeySet();
+    private final Sampler looks;
+
+    AwaitedTasks(RiskPolicy policy) {
+        this.looks = new Sampler(policy);
+    }
 
     /** Called when the calling thread has begun its outermost transaction, if that may write. */
     void onBegin() {
@@ -37,15 +43,14 @@ final class AwaitedTasks {
     /** Called for a thread that has no transaction. */
     @Nullable
     Suspicion find() {
-        String creator = inTransaction.isEmpty() ? null : STACK.walk(AwaitedTasks::creatorOfTask);
-        if (creator == null) {
+        String task =
+                inTransaction.stream().anyMatch(AwaitedTasks::isWaiting) ? STACK.walk(AwaitedTasks::taskOf) : null;
+        if (task == null || !looks.mayLook(task)) {
             return null;
         }
+        String creator = task.substring(0, task.indexOf(LAMBDA_CLASS));
         for (Thread thread : inTransaction) {
-            Thread.State state = thread.getState();
-            StackTraceElement waiter = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING
-                    ? methodThatAwaitsResult(thread.getStackTrace())
-                    : null;
+            StackTraceElement waiter = isWaiting(thread) ? methodThatAwaitsResult(thread.getStackTrace()) : null;
             if (waiter != null && waiter.getClassName().equals(creator)) {
                 String method = creator + "." + waiter.getMethodName();
                 return new Suspicion(
@@ -58,14 +63,18 @@ final class AwaitedTasks {
         return null;
     }
 
-    /** Returns the class whose lambda is the first code on this thread that is not the platform's; otherwise null. */
-    private static @Nullable String creatorOfTask(Stream<StackFrame> frames) {
+    private static boolean isWaiting(Thread thread) {
+        Thread.State state = thread.getState();
+        return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    }
+
+    /** Returns the class of the lambda that is the first code on this thread that is not the platform's; otherwise null. */
+    private static @Nullable String taskOf(Stream<StackFrame> frames) {
         String first = frames.map(StackFrame::getClassName)
                 .filter(type -> !isOfPlatform(type))
                 .reduce((inner, outer) -> outer)
                 .orElse("");
-        int lambda = first.indexOf(LAMBDA_CLASS);
-        return lambda < 0 ? null : first.substring(0, lambda);
+        return first.contains(LAMBDA_CLASS) ? first : null;
     }
 
     private static @Nullable StackTraceElement methodThatAwaitsResult(StackTraceElement[] frames) {

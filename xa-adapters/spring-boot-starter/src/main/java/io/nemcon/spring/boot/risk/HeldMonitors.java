@@ -1,17 +1,21 @@
 package io.nemcon.spring.boot.risk;
 
+import io.nemcon.spring.boot.risk.SynchronizedCode.Answer;
 import java.lang.StackWalker.StackFrame;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.util.ClassUtils;
@@ -20,7 +24,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Finds a {@code synchronized} block on any object inside a {@code @Transactional} method. Asking for a thread's
  * monitors pauses the JVM for a moment. A place in the code is either inside such a block or not, so the JVM is asked
- * only until each place has been seen without a monitor. Thread-safe.
+ * only until each place has been seen without a monitor. It does not tell those of a virtual thread, for which the class
+ * files are asked instead. Thread-safe.
  */
 final class HeldMonitors {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
@@ -42,10 +47,13 @@ final class HeldMonitors {
         }
     }
 
+    /** @param isCertain false if the method may hold no monitor, or one that lasts beyond the commit */
+    record Holder(String method, boolean isCertain) {}
+
     private final Set<Place> unsynchronized = ConcurrentHashMap.newKeySet();
 
     /** Whether the JVM tells the monitors of the calling thread. It does not for a virtual thread. */
-    static boolean areVisible() {
+    private static boolean areVisible() {
         return THREADS.isObjectMonitorUsageSupported()
                 && (IS_VIRTUAL == null
                         || Boolean.FALSE.equals(ReflectionUtils.invokeMethod(IS_VIRTUAL, Thread.currentThread())));
@@ -56,17 +64,66 @@ final class HeldMonitors {
         return !placesIn(call).isEmpty();
     }
 
-    /** Returns the method that has taken a monitor inside this call; null if there is none. Needs {@link #areVisible}. */
-    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
+    /**
+     * Returns the method that has taken a monitor inside this call; null if there is none.
+     *
+     * @param knowsBeanMonitors whether the caller looks for the monitors of synchronized methods itself
+     */
     @Nullable
-    String holderInside(Call call) {
+    Holder holderInside(Call call, boolean knowsBeanMonitors) {
+        if (!areVisible()) {
+            return holderByClassFiles(call, knowsBeanMonitors);
+        }
+        String method = holderByJvm(call);
+        return method == null ? null : new Holder(method, true);
+    }
+
+    /** The monitor's object is not known, so any synchronized caller of the proxy may hold the same one. */
+    private static @Nullable Holder holderByClassFiles(Call call, boolean knowsBeanMonitors) {
+        List<StackFrame> frames = STACK.walk(Stream::toList);
+        int begin = depthOf(call, frames, StackFrame::getClassName, StackFrame::getMethodName);
+        Holder possible = null;
+        for (StackFrame frame : frames.subList(0, begin + 1)) {
+            Answer held =
+                    call.classes().contains(frame.getClassName()) ? holdsMonitor(frame, !knowsBeanMonitors) : Answer.NO;
+            String method = frame.getClassName() + "." + frame.getMethodName();
+            if (held == Answer.YES) {
+                return new Holder(
+                        method,
+                        frames.subList(begin + 1, frames.size()).stream()
+                                .filter(outer -> mayBeOfApplication(outer.getDeclaringClass()))
+                                .allMatch(outer -> holdsMonitor(outer, true) == Answer.NO));
+            }
+            possible = held == Answer.UNKNOWN ? new Holder(method, false) : possible;
+        }
+        return possible;
+    }
+
+    private static Answer holdsMonitor(StackFrame frame, boolean countsMethods) {
+        SynchronizedCode code = SynchronizedCode.of(frame.getDeclaringClass());
+        return countsMethods && code.isInMethod(frame) ? Answer.YES : code.isInBlock(frame);
+    }
+
+    /** A proxy has no class file, and takes no monitor. */
+    private static boolean mayBeOfApplication(Class<?> type) {
+        return !BeanLocks.isOfLibrary(type.getName())
+                && !Proxy.isProxyClass(type)
+                && !type.getName().contains(ClassUtils.CGLIB_CLASS_SEPARATOR);
+    }
+
+    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
+    private @Nullable String holderByJvm(Call call) {
         List<Place> places = placesIn(call);
         if (unsynchronized.containsAll(places)) {
             return null;
         }
         ThreadInfo thread =
                 THREADS.getThreadInfo(new long[] {Thread.currentThread().getId()}, true, false)[0];
-        int begin = depthOf(call, thread.getStackTrace());
+        int begin = depthOf(
+                call,
+                List.of(thread.getStackTrace()),
+                StackTraceElement::getClassName,
+                StackTraceElement::getMethodName);
         MonitorInfo[] monitors = thread.getLockedMonitors();
         boolean any = false;
         for (MonitorInfo monitor : monitors) {
@@ -117,13 +174,15 @@ final class HeldMonitors {
     }
 
     /** Returns the depth of the innermost such call that a proxy has made; -1 if there is none. */
-    private static int depthOf(Call call, StackTraceElement[] frames) {
+    private static <F> int depthOf(
+            Call call, List<F> frames, Function<F, String> typeOf, Function<F, String> methodOf) {
         int found = -1;
-        for (int depth = 0; depth < frames.length; depth++) {
-            if (found >= 0 && frames[depth].getClassName().equals(INTERCEPTOR)) {
+        for (int depth = 0; depth < frames.size(); depth++) {
+            String type = typeOf.apply(frames.get(depth));
+            if (found >= 0 && type.equals(INTERCEPTOR)) {
                 return found;
             }
-            if (call.is(frames[depth].getClassName(), frames[depth].getMethodName())) {
+            if (call.is(type, methodOf.apply(frames.get(depth)))) {
                 found = depth;
             }
         }

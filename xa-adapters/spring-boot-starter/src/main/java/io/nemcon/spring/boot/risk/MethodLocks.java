@@ -4,6 +4,7 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.risk.BeanLocks.Owned;
 import io.nemcon.spring.boot.risk.HeldMonitors.Call;
+import io.nemcon.spring.boot.risk.HeldMonitors.Holder;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,12 @@ final class MethodLocks {
     /** A lock under which entities may have been changed; null if there is none. */
     private @Nullable Owned lockOfReads;
 
+    /** A method that may have held a monitor; null if there is none. */
+    private @Nullable String uncertainHolder;
+
+    /** A lock of the bean that cannot be looked at; null if there is none. */
+    private final @Nullable String unseenLock;
+
     /** @param method the class and name of the method that is about to run */
     MethodLocks(RiskRegistry risks, HeldMonitors monitors, BeanLocks bean, String method) {
         this.risks = risks;
@@ -50,6 +57,7 @@ final class MethodLocks {
         this.method = method;
         this.call = new Call(bean.classes(), method.substring(method.lastIndexOf('.') + 1));
         this.free = bean.notHeld();
+        this.unseenLock = bean.unseenLock(call.methodName());
         this.monitorOfChanges = bean.takesMonitor(call.methodName()) ? "the monitor of its bean" : null;
     }
 
@@ -58,9 +66,8 @@ final class MethodLocks {
         return thread.equals(Thread.currentThread());
     }
 
-    /** @param mayLook whether the stack may be looked at */
-    void onInnerMethod(String name, boolean mayLook) {
-        Owned held = monitorOfChanges == null ? heldLock(mayLook) : null;
+    void onInnerMethod(String name) {
+        Owned held = monitorOfChanges == null ? heldLock() : null;
         if (held == null) {
             return;
         }
@@ -71,9 +78,8 @@ final class MethodLocks {
         }
     }
 
-    /** @param mayLook whether the stack may be looked at */
-    void beforeWrite(boolean mayLook) throws SQLException {
-        Owned held = monitorOfChanges == null ? heldLock(mayLook) : null;
+    void beforeWrite() throws SQLException {
+        Owned held = monitorOfChanges == null ? heldLock() : null;
         if (held != null) {
             onChangeUnder(held);
         }
@@ -85,16 +91,24 @@ final class MethodLocks {
                     method,
                     "the method has used the database under " + lockOfReads.name() + ", and changes are written at its"
                             + " commit, after the release. If it has made them under that lock, updates can be lost");
-        } else if (!bean.hasTargets() && mayLook && !HeldMonitors.areVisible() && HeldMonitors.isRunning(call)) {
+        } else if (uncertainHolder != null) {
             risks.notChecked(
                     RISK,
                     method,
-                    "the monitors of a virtual thread are known only for singleton beans, and this is none");
+                    "the method " + uncertainHolder + " may use the database under a monitor that is released before"
+                            + " the commit, and the JVM does not tell the monitors of this thread. Run the method once"
+                            + " on a platform thread, as in a test, or synchronize only around the transaction");
+        } else if (unseenLock != null) {
+            risks.notChecked(
+                    RISK,
+                    method,
+                    "Nemcon cannot see whether the method makes changes under " + unseenLock + ". Make the bean a"
+                            + " singleton whose package is open to Nemcon, or take the lock around the transaction");
         }
     }
 
     /** Prefers a monitor, because that is certain to be released too early. */
-    private @Nullable Owned heldLock(boolean mayLook) {
+    private @Nullable Owned heldLock() {
         Owned explicit = null;
         for (Owned lock : free) {
             if (lock.isHeld()) {
@@ -104,8 +118,15 @@ final class MethodLocks {
                 explicit = explicit == null || neededUntilCommit.contains(explicit) ? lock : explicit;
             }
         }
-        String holder = mayLook && HeldMonitors.areVisible() ? monitors.holderInside(call) : null;
-        return holder == null ? explicit : new Owned("a monitor that " + holder + " has taken", true, () -> false);
+        Holder holder = bean.maySynchronize() ? monitors.holderInside(call, bean.hasTargets()) : null;
+        if (holder == null) {
+            return explicit;
+        }
+        if (!holder.isCertain()) {
+            uncertainHolder = holder.method();
+            return explicit;
+        }
+        return new Owned("a monitor that " + holder.method() + " has taken", true, () -> false);
     }
 
     /** An explicit lock may be kept until after the commit, so only the commit shows whether it was. */

@@ -3,6 +3,8 @@ package io.nemcon.spring.boot.risk;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.WriteChecks;
+import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
@@ -15,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -32,25 +35,29 @@ public final class TransactionalMethods {
         volatile @Nullable MethodLocks locks;
     }
 
+    /** The outermost method of a call that has joined a transaction, which other calls may share. */
+    private record JoinedMethod(Transaction transaction, TransactionStatus status, State state) {}
+
     private final Nemcon nemcon;
     private final RiskRegistry risks;
     private final BooleanSupplier hasLockedMethods;
-    private final AwaitedTasks tasks = new AwaitedTasks();
+    private final AwaitedTasks tasks;
     private final LambdasOnOtherThreads lambdas = new LambdasOnOtherThreads();
     private final HeldMonitors monitors = new HeldMonitors();
     private final Map<String, BeanLocks> beanLocks = new ConcurrentHashMap<>();
-    private final Sampler looksForTransactions;
-    private final Sampler looksForLocks;
+
+    @SuppressWarnings("ThreadLocalUsage") // Each application context has a client of its own.
+    private final ThreadLocal<@Nullable JoinedMethod> joinedMethod = new ThreadLocal<>();
 
     /** Begins to watch the writes of this client. */
     public TransactionalMethods(Nemcon nemcon, BooleanSupplier hasLockedMethods) {
         this.hasLockedMethods = hasLockedMethods;
         this.nemcon = nemcon;
         this.risks = RiskRegistry.of(nemcon.risks());
-        this.looksForTransactions = new Sampler(risks.policy());
-        this.looksForLocks = new Sampler(risks.policy());
+        this.tasks = new AwaitedTasks(risks.policy());
         risks.writes().add(this::beforeWriteOutsideTransaction);
-        risks.writes().addInTransaction(this::beforeWriteInTransaction);
+        risks.writes().addInTransaction(() -> checkWrite(state()));
+        risks.writes().addResults(new JoinedWrites());
     }
 
     /** Called when Spring has begun a transaction that may write, on a thread that had none. */
@@ -80,9 +87,21 @@ public final class TransactionalMethods {
      */
     public void onOutermostMethod(String method, ListableBeanFactory beans) {
         State state = state();
-        if (state == null) {
-            return;
+        if (state != null) {
+            beginMethod(state, method, beans);
         }
+    }
+
+    /** Called before the outermost method of a call that has joined a transaction. Returns what to run at its end. */
+    public Runnable onJoinedMethod(
+            Transaction joined, TransactionStatus status, String method, ListableBeanFactory beans) {
+        State state = new State();
+        beginMethod(state, method, beans);
+        joinedMethod.set(new JoinedMethod(joined, status, state));
+        return joinedMethod::remove;
+    }
+
+    private void beginMethod(State state, String method, ListableBeanFactory beans) {
         noteMethod(state, method);
         int dot = method.lastIndexOf('.');
         if (dot < 0 || BeanLocks.isOfLibrary(method) || !risks.isWorthChecking(RiskKind.LOCK_RELEASED_EARLY, method)) {
@@ -96,20 +115,24 @@ public final class TransactionalMethods {
         state.locks = new MethodLocks(risks, monitors, bean, method);
     }
 
-    /** Called before a method that takes part in such a transaction. JPA writes its changes only later. */
-    public void onInnerMethod(String method) {
-        State state = state();
+    /**
+     * Called before a method that such a method calls. JPA writes its changes only later.
+     *
+     * @param isJoined whether another process has begun the transaction
+     */
+    public void onInnerMethod(String method, boolean isJoined) {
+        JoinedMethod joined = joinedMethod();
+        State state = joined != null ? joined.state() : isJoined ? null : state();
         if (state == null) {
             return;
         }
         noteMethod(state, method);
-        boolean mayLook = looksForLocks.mayLook();
-        if (mayLook && state.suspicion == null && hasLockedMethods.getAsBoolean()) {
+        if (state.suspicion == null && hasLockedMethods.getAsBoolean()) {
             state.suspicion = TransactionalFrames.findMissingLock();
         }
         MethodLocks locks = state.locks;
         if (locks != null && locks.isOfCallingThread()) {
-            locks.onInnerMethod(method, mayLook);
+            locks.onInnerMethod(method);
         }
     }
 
@@ -121,9 +144,6 @@ public final class TransactionalMethods {
     }
 
     private @Nullable Suspicion findMissingTransaction(boolean beginning) {
-        if (!looksForTransactions.mayLook()) {
-            return null;
-        }
         Suspicion suspicion = TransactionalFrames.find(beginning);
         return suspicion != null ? suspicion : tasks.find();
     }
@@ -151,20 +171,47 @@ public final class TransactionalMethods {
         return true;
     }
 
-    private void beforeWriteInTransaction() throws SQLException {
-        State state = state();
+    private void checkWrite(@Nullable State state) throws SQLException {
         if (state != null) {
             state.hasWritten = true;
             check(state.suspicion);
         }
-        boolean mayLook = looksForLocks.mayLook();
-        if (mayLook && hasLockedMethods.getAsBoolean()) {
+        if (hasLockedMethods.getAsBoolean()) {
             check(TransactionalFrames.findMissingLock());
         }
         MethodLocks locks = state == null ? null : state.locks;
         if (locks != null && locks.isOfCallingThread()) {
-            locks.beforeWrite(mayLook);
+            locks.beforeWrite();
         }
+    }
+
+    /** The client runs no checks before the writes of a joined call. Afterwards, a refusal still stops the commit. */
+    private final class JoinedWrites implements WriteChecks.Results {
+        @Override
+        public void onWritten(String resource, String sql, boolean autoCommit) {
+            JoinedMethod joined = autoCommit ? null : joinedMethod();
+            if (joined == null) {
+                return;
+            }
+            try {
+                checkWrite(joined.state());
+            } catch (SQLException refused) {
+                TransactionControl.of(joined.transaction()).setRollbackOnlyAfterRefusal(refused);
+            }
+        }
+
+        @Override
+        public void onAutoCommitFailed(String resource, SQLException failure) {}
+    }
+
+    /** Returns null unless the calling thread is in such a method, and has not suspended its transaction. */
+    private @Nullable JoinedMethod joinedMethod() {
+        JoinedMethod joined = joinedMethod.get();
+        return joined != null
+                        && !joined.status().isCompleted()
+                        && joined.transaction().equals(Transactions.ofThread(nemcon.transactionManager()))
+                ? joined
+                : null;
     }
 
     /** Spring's flag is also set in the transactions of other managers, and in the callbacks after a commit. */

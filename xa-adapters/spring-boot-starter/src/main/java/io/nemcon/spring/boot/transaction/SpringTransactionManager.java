@@ -110,14 +110,25 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     }
 
     private void watchLocks(DefaultTransactionStatus status, String method) {
-        if (methods == null || control().isJoined()) {
+        Transaction transaction = current();
+        if (methods == null || transaction == null) {
             return;
         }
-        if (status.isNewSynchronization()) {
+        boolean isJoined = TransactionControl.of(transaction).isJoined();
+        boolean servesCall = isJoined || (nemcon.propagation().isJoined() && !status.isNewTransaction());
+        if (servesCall && isOutermost(status)) {
+            Runnable end = methods.onJoinedMethod(transaction, status, method, beans);
+            MethodScope.of(status).atEnd(succeeded -> end.run());
+        } else if (status.isNewSynchronization()) {
             methods.onOutermostMethod(method, beans);
         } else {
-            methods.onInnerMethod(method);
+            methods.onInnerMethod(method, isJoined);
         }
+    }
+
+    /** False for a manager that was created without the application's beans. */
+    public final boolean checksMethods() {
+        return methods != null;
     }
 
     private static boolean isOutermost(DefaultTransactionStatus status) {

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.lock.TransactionLock;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -23,9 +27,11 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
@@ -34,8 +40,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -104,6 +113,7 @@ class TransactionalMethodsTest {
     static class Orders extends Documents {
         private final Object monitor = new Object();
         private final Lock lock = new ReentrantLock();
+        private volatile Lock createdLate;
 
         @Autowired
         private ObjectProvider<Orders> self;
@@ -303,6 +313,34 @@ class TransactionalMethodsTest {
             });
         }
 
+        public void holdAnotherObjectAroundAndInside() {
+            synchronized (repository) {
+                self.getObject().writeInABlockAfterManyWrites();
+            }
+        }
+
+        @Transactional
+        public void writeUnderALockThatIsCreatedLate() {
+            Lock late = createdLate;
+            late.lock();
+            try {
+                jdbc.update("INSERT INTO item VALUES (1)");
+            } finally {
+                late.unlock();
+            }
+        }
+
+        public void createALockAfterTheFirstTransaction() {
+            self.getObject().read();
+            createdLate = new ReentrantLock();
+            self.getObject().writeUnderALockThatIsCreatedLate();
+        }
+
+        @Transactional
+        public void deleteEverything() {
+            jdbc.update("DELETE FROM item");
+        }
+
         public synchronized void synchronizeAroundATransaction() {
             repository.save(1);
         }
@@ -453,6 +491,11 @@ class TransactionalMethodsTest {
                         RiskKind.LOCK_RELEASED_EARLY,
                         "writeUnderAReentrantLock"),
                 mistake(
+                        "a lock that is created late",
+                        Orders::createALockAfterTheFirstTransaction,
+                        RiskKind.LOCK_RELEASED_EARLY,
+                        "writeUnderALockThatIsCreatedLate"),
+                mistake(
                         "a flush after a synchronized method",
                         Orders::flushAfterASynchronizedMethod,
                         RiskKind.LOCK_RELEASED_EARLY,
@@ -559,7 +602,9 @@ class TransactionalMethodsTest {
         return Stream.of(
                 Orders::writeInASynchronizedMethod,
                 Orders::writeInASynchronizedBlock,
-                Orders::writeUnderTheMonitorOfAField);
+                Orders::writeUnderTheMonitorOfAField,
+                Orders::writeInABlockAfterManyWrites,
+                Orders::writeInAnInheritedMethod);
     }
 
     @ParameterizedTest
@@ -576,6 +621,196 @@ class TransactionalMethodsTest {
                     .containsExactly(tuple(RiskKind.LOCK_RELEASED_EARLY, Risk.Status.REFUSED));
             assertThat(context.getBean(Repository.class).count()).isZero();
         });
+    }
+
+    @ParameterizedTest
+    @MethodSource("correctCode")
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aMonitorIsFoundOnAVirtualThreadOnlyInAMistake(Use use, int rows) {
+        application("nemcon.risks=refuse").run(context -> {
+            new VirtualThreadTaskExecutor().submit(() -> run(use, context)).get();
+            assertThat(risks(context)).isEmpty();
+            assertThat(context.getBean(Repository.class).count()).isEqualTo(rows);
+        });
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void aMonitorIsFoundOnAVirtualThreadButNotRefusedIfACallerMayHoldItToo() {
+        application("nemcon.risks=refuse").run(context -> {
+            assertThat(new VirtualThreadTaskExecutor()
+                            .submit(() -> run(Orders::holdAnotherObjectAroundAndInside, context))
+                            .get())
+                    .isNull();
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::status)
+                    .containsExactly(tuple(RiskKind.LOCK_RELEASED_EARLY, Risk.Status.NOT_CHECKED));
+        });
+    }
+
+    @Test
+    void aRareMistakeIsListedAfterManyCorrectTransactions() {
+        application().run(context -> {
+            run(Orders::deleteEverything, context);
+            Orders orders = context.getBean(Orders.class);
+            for (int i = 0; i < 10_000; i++) {
+                orders.deleteEverything();
+            }
+
+            for (Use mistake : List.<Use>of(
+                    Orders::callOwnMethod,
+                    Orders::callOwnMethodThatUsesARepository,
+                    Orders::callOwnMethodWithALock,
+                    Orders::writeInAnInheritedMethod)) {
+                orders.deleteEverything();
+                mistake.of(orders);
+            }
+
+            assertThat(risks(context))
+                    .extracting(risk -> risk.subject().replace(Orders.class.getName() + ".", ""))
+                    .containsExactly("write", "writeThroughRepository", "writeUnderALock", "writeInAnInheritedMethod");
+        });
+    }
+
+    /** A joined call needs a database that can prepare. */
+    private static ApplicationContextRunner service() {
+        return application("nemcon.risks=refuse", "nemcon.datasource.datasource.mode=two-phase");
+    }
+
+    static Stream<Arguments> mistakesWithLocks() {
+        return Stream.of(
+                Arguments.of((Use) Orders::writeInASynchronizedMethod, RiskKind.LOCK_RELEASED_EARLY),
+                Arguments.of((Use) Orders::writeInAnInheritedMethod, RiskKind.LOCK_RELEASED_EARLY),
+                Arguments.of((Use) Orders::writeUnderAReentrantLock, RiskKind.LOCK_RELEASED_EARLY),
+                Arguments.of((Use) Orders::callOwnMethodWithALock, RiskKind.SELF_INVOCATION));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakesWithLocks")
+    void aMistakeWithALockRollsBackTheTransactionThatACallHasJoined(Use use, RiskKind kind) {
+        service().run(context -> {
+            assertThat(commitAfterJoinedCall(use, context)).isNotNull();
+            assertThat(risks(context))
+                    .extracting(Risk::kind, Risk::status)
+                    .containsExactly(tuple(kind, Risk.Status.REFUSED));
+            assertThat(context.getBean(Repository.class).count()).isZero();
+        });
+    }
+
+    static Stream<Use> correctJoinedCalls() {
+        return Stream.of(
+                Orders::writeThroughRepository,
+                Orders::writeUnderALock,
+                Orders::readInASynchronizedBlockAndWriteAfterIt);
+    }
+
+    @ParameterizedTest
+    @MethodSource("correctJoinedCalls")
+    void aCorrectJoinedCallHasNoRisk(Use use) {
+        service().run(context -> {
+            assertThat(commitAfterJoinedCall(use, context)).isNull();
+            assertThat(risks(context)).isEmpty();
+            assertThat(context.getBean(Repository.class).count()).isOne();
+        });
+    }
+
+    /** Returns what the caller's commit has thrown; null if it has succeeded. */
+    @SuppressWarnings("try") // The scope only has to be closed.
+    private static Throwable commitAfterJoinedCall(Use use, ApplicationContext context) throws Exception {
+        context.getBean(JdbcTemplate.class).execute("CREATE TABLE item(id INT)");
+        Nemcon nemcon = context.getBean(Nemcon.class);
+        TransactionManager manager = nemcon.transactionManager();
+        manager.begin();
+        TransactionContext sent = nemcon.propagation().require();
+        Transaction caller = manager.suspend();
+        try (JoinedScope joined = nemcon.propagation().join(sent)) {
+            // The caller ignores a failure.
+            Throwable unused = catchThrowable(() -> use.of(context.getBean(Orders.class)));
+        }
+        manager.resume(caller);
+        return catchThrowable(manager::commit);
+    }
+
+    /** Like AspectJ's transaction aspect, it is no interceptor. */
+    static class Aspect extends TransactionAspectSupport {
+        Aspect(PlatformTransactionManager manager) {
+            setTransactionManager(manager);
+            setTransactionAttributeSource(new AnnotationTransactionAttributeSource());
+        }
+
+        void failAfter(Runnable work) throws Throwable {
+            invokeWithinTransaction(Repository.class.getMethod("saveAndFail"), Repository.class, () -> {
+                work.run();
+                throw new IOException("the printer is out of paper");
+            });
+        }
+    }
+
+    @Test
+    void aCommitAfterAnExceptionIsAlsoRefusedInATransactionOfAnAspect() {
+        application("nemcon.risks=refuse").withBean(Aspect.class).run(context -> {
+            Repository repository = context.getBean(Repository.class);
+            run(Orders::deleteEverything, context);
+
+            assertThat(catchThrowable(() -> context.getBean(Aspect.class).failAfter(() -> repository.save(1))))
+                    .hasStackTraceContaining("refused risk commit-after-exception");
+            assertThat(repository.count()).isZero();
+        });
+    }
+
+    /** Is declared as a prototype. */
+    static class Baskets {
+        private static final Lock SHARED = new ReentrantLock();
+
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        @Transactional
+        public void write() {
+            SHARED.lock();
+            try {
+                jdbc.update("INSERT INTO item VALUES (1)");
+            } finally {
+                SHARED.unlock();
+            }
+        }
+    }
+
+    /** Is declared as a prototype. */
+    static class Carts extends Baskets {
+        private final Lock own = new ReentrantLock();
+
+        @Autowired
+        private Repository repository;
+
+        @Override
+        @Transactional
+        public void write() {
+            own.lock();
+            try {
+                repository.save(1);
+            } finally {
+                own.unlock();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"baskets, OPEN", "carts, NOT_CHECKED"})
+    void aLockOfABeanThatIsNoSingletonIsCheckedIfItIsStaticAndOtherwiseListed(String bean, Risk.Status status) {
+        application()
+                .withBean("baskets", Baskets.class, Baskets::new, made -> made.setScope(BeanDefinition.SCOPE_PROTOTYPE))
+                .withBean("carts", Carts.class, Carts::new, made -> made.setScope(BeanDefinition.SCOPE_PROTOTYPE))
+                .run(context -> {
+                    assertThat(run(
+                                    orders ->
+                                            context.getBean(bean, Baskets.class).write(),
+                                    context))
+                            .isNull();
+                    assertThat(risks(context))
+                            .extracting(Risk::kind, Risk::status)
+                            .containsExactly(tuple(RiskKind.LOCK_RELEASED_EARLY, status));
+                });
     }
 
     /** Returns what the use has thrown; null if it has succeeded. */
