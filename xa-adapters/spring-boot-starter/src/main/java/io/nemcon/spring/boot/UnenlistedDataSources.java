@@ -62,6 +62,16 @@ record UnenlistedDataSources(Nemcon nemcon) {
         return (DataSource) factory.getProxy();
     }
 
+    /** Lists a wrapper or a router, which stays untouched, with a target that Nemcon has not seen. */
+    void listUnwatchedWrapper(String name) {
+        RiskRegistry.of(nemcon.risks())
+                .notChecked(
+                        RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                        name,
+                        "the bean has enlist=false, and a transaction's writes through it are seen only if each data"
+                                + " source behind it is a bean too. Declare them as beans with enlist=false");
+    }
+
     private void list(String name) {
         RiskRegistry.of(nemcon.risks()).log().resourceOpened(name, "outside of transactions (enlist=false)");
     }

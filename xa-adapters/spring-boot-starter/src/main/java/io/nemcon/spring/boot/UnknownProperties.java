@@ -1,6 +1,8 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import java.beans.PropertyDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,9 +59,26 @@ final class UnknownProperties {
 
     private UnknownProperties() {}
 
+    /** Reports each unknown property, or that the known ones could not be read. */
+    static void report(Environment environment, ClassLoader loader, RiskRegistry risks) {
+        List<Known> general = readMetadata(loader);
+        if (general.isEmpty()) {
+            risks.notChecked(
+                    RiskKind.UNKNOWN_PROPERTY,
+                    "",
+                    "The names of the properties are not checked, because the starter's " + METADATA + " could not be"
+                            + " read. Keep that file when you package the application");
+        }
+        find(environment, general)
+                .forEach((property, message) -> risks.report(RiskKind.UNKNOWN_PROPERTY, property, message));
+    }
+
     /** Returns a message for each unknown property, by its name. */
     static Map<String, String> find(Environment environment) {
-        List<Known> general = readMetadata();
+        return find(environment, readMetadata(UnknownProperties.class.getClassLoader()));
+    }
+
+    private static Map<String, String> find(Environment environment, List<Known> general) {
         Map<String, String> messages = new LinkedHashMap<>();
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (!general.isEmpty() && source instanceof IterableConfigurationPropertySource properties) {
@@ -121,11 +140,10 @@ final class UnknownProperties {
     }
 
     /** Returns nothing if the application was packaged without the starter's metadata. */
-    private static List<Known> readMetadata() {
+    private static List<Known> readMetadata(ClassLoader loader) {
         List<Known> known = new ArrayList<>();
         try {
-            for (URL file :
-                    Collections.list(UnknownProperties.class.getClassLoader().getResources(METADATA))) {
+            for (URL file : Collections.list(loader.getResources(METADATA))) {
                 try (InputStream in = file.openStream()) {
                     addPropertiesIn(new String(in.readAllBytes(), StandardCharsets.UTF_8), known);
                 }

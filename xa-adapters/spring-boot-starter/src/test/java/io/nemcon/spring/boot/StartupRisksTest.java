@@ -2,6 +2,7 @@ package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.mockito.Mockito.mock;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -11,6 +12,11 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -22,15 +28,21 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The risks that an application's configuration shows, and the summary that lists them. */
@@ -196,5 +208,135 @@ class StartupRisksTest {
                     assertThat(audit.queryForList("SELECT id FROM entry", Integer.class))
                             .containsExactly(1);
                 });
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aRefusedRiskAlsoStopsAStartWithLazyBeans(RiskKind kind, UnaryOperator<ApplicationContextRunner> change) {
+        change.apply(application)
+                .withInitializer(context ->
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+                .withPropertyValues("nemcon.risks=refuse")
+                .run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
+                        .extracting(refused -> refused.risk().kind())
+                        .isEqualTo(kind));
+    }
+
+    static class OwnJtaManager {
+        @Bean
+        JtaTransactionManager jta(Nemcon nemcon) {
+            return new JtaTransactionManager(nemcon.userTransaction(), nemcon.transactionManager());
+        }
+    }
+
+    @Test
+    void theChecksThatNeedNemconsManagerAreListedForAnotherJtaManager() {
+        application
+                .withUserConfiguration(OwnJtaManager.class)
+                .withPropertyValues("nemcon.risks=refuse")
+                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
+                        .allMatch(risk -> risk.status() == Risk.Status.NOT_CHECKED)
+                        .extracting(Risk::key)
+                        .containsExactly(
+                                "self-invocation:jta",
+                                "lock-released-early:jta",
+                                "independent-write:jta",
+                                "partial-commit:jta"));
+    }
+
+    @Test
+    void aDataSourceOfAParentContextIsListed() {
+        try (GenericApplicationContext parent = new GenericApplicationContext()) {
+            parent.registerBean("audit", DataSource.class, () -> new DriverManagerDataSource(url()));
+            parent.refresh();
+            application.withParent(parent).run(context -> assertThat(
+                            context.getBean(Nemcon.class).risks().list())
+                    .extracting(Risk::key, Risk::status)
+                    .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
+        }
+    }
+
+    private static DataSource routerTo(DataSource target) {
+        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "only";
+            }
+        };
+        router.setTargetDataSources(Map.of("only", target));
+        return router;
+    }
+
+    static Stream<UnaryOperator<DataSource>> wrappers() {
+        return Stream.of(DelegatingDataSource::new, StartupRisksTest::routerTo);
+    }
+
+    @ParameterizedTest
+    @MethodSource("wrappers")
+    void aWrapperThatIsNotEnlistedIsListedIfItsTargetIsNoBean(UnaryOperator<DataSource> wrapper) {
+        application
+                .withBean("audit", DataSource.class, () -> wrapper.apply(new DriverManagerDataSource(url())))
+                .withPropertyValues("nemcon.risks=refuse", "nemcon.datasource.audit.enlist=false")
+                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
+                        .extracting(Risk::key, Risk::status)
+                        .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
+    }
+
+    static class WrappedPool {
+        @Bean
+        DataSource wrapper(@Qualifier("audit") DataSource audit) {
+            return new DelegatingDataSource(audit);
+        }
+    }
+
+    @Test
+    void aWrapperThatIsNotEnlistedIsNoRiskIfItsTargetIsAWatchedBean() {
+        application
+                .withUserConfiguration(OwnPool.class, WrappedPool.class)
+                .withPropertyValues(
+                        "nemcon.risks=refuse",
+                        "nemcon.datasource.audit.enlist=false",
+                        "nemcon.datasource.wrapper.enlist=false")
+                .run(context ->
+                        assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
+    }
+
+    @Test
+    void aTransactionThatARouterSendsToATargetThatIsNotEnlistedMayOnlyRead() {
+        application
+                .withBean(
+                        "audit",
+                        DataSource.class,
+                        () -> routerTo(new DriverManagerDataSource(url() + ";DB_CLOSE_DELAY=-1")))
+                .withPropertyValues("nemcon.risks=refuse", "nemcon.datasource.audit-only.enlist=false")
+                .run(context -> {
+                    JdbcTemplate audit = new JdbcTemplate(context.getBean("audit", DataSource.class));
+                    TransactionTemplate transaction =
+                            new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+                    audit.execute("CREATE TABLE entry(id INT)");
+                    transaction.executeWithoutResult(status -> audit.queryForList("SELECT id FROM entry"));
+                    assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
+
+                    assertThatThrownBy(() -> transaction.executeWithoutResult(
+                                    status -> audit.update("INSERT INTO entry VALUES (1)")))
+                            .hasMessageContaining("connection-outside-transaction:audit:only");
+                    assertThat(audit.queryForList("SELECT id FROM entry")).isEmpty();
+                });
+    }
+
+    @Test
+    void thePropertiesAreListedAsNotCheckedIfTheStartersMetadataIsMissing() {
+        ClassLoader withoutMetadata = new ClassLoader(getClass().getClassLoader()) {
+            @Override
+            public Enumeration<URL> getResources(String name) throws IOException {
+                return name.endsWith("spring-configuration-metadata.json")
+                        ? Collections.emptyEnumeration()
+                        : super.getResources(name);
+            }
+        };
+        application.withClassLoader(withoutMetadata).run(context -> assertThat(
+                        context.getBean(Nemcon.class).risks().list())
+                .extracting(Risk::kind, Risk::status)
+                .containsExactly(tuple(RiskKind.UNKNOWN_PROPERTY, Risk.Status.NOT_CHECKED)));
     }
 }

@@ -58,6 +58,8 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
     /** Null unless the unit has a provider of connections for each tenant. */
     private volatile @Nullable TenantConnections tenants;
 
+    private volatile boolean inspected;
+
     HibernateUnit(
             String name,
             LocalContainerEntityManagerFactoryBean bean,
@@ -84,6 +86,7 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
     }
 
     private void adjust(StandardServiceRegistryBuilder registry) {
+        inspected = true;
         Map<String, Object> settings = registry.getSettings();
         if (instanceOf(settings.get(COORDINATOR)) instanceof TransactionCoordinatorBuilder builder && builder.isJta()) {
             registry.applySetting(COORDINATOR, OwnCommits.checkedBy(builder));
@@ -126,6 +129,11 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
                     : null;
         }
         return setting instanceof Class<?> type ? BeanUtils.instantiateClass(type) : setting;
+    }
+
+    /** False if another provider has opened the unit, or if Hibernate has not found the {@link Contributor}. */
+    boolean wasInspected() {
+        return inspected;
     }
 
     /** Called when the unit is open. Hibernate may also find a provider among the beans. */

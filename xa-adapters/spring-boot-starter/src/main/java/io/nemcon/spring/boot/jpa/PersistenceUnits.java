@@ -6,6 +6,7 @@ import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
 import io.nemcon.xa.NemconDataSource;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -69,11 +70,11 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
             if (source != null) {
                 unit.setJtaDataSource(enlist(source, name));
             }
-            if (HAS_HIBERNATE) {
-                HibernateUnit hibernate = new HibernateUnit(name, unit, beans, enlistments);
+            HibernateUnit hibernate = HAS_HIBERNATE ? new HibernateUnit(name, unit, beans, enlistments) : null;
+            if (hibernate != null) {
                 hibernate.configure();
-                checksWhenOpen.add(hibernate::reportUncheckedTenants);
             }
+            checksWhenOpen.add(() -> listUncheckedConnections(name, unit, hibernate));
         } else if (source != null && givesAutoCommitConnections(source)) {
             // Hibernate would not begin the transactions of a local manager.
             unit.getJpaPropertyMap().put(ASSUMES_MANUAL_COMMIT, "false");
@@ -143,10 +144,35 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                         "the persistence unit '" + name + "' behaves differently with Nemcon, because " + skipped + ". "
                                 + CustomDialects.REMEDY));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
-        if (String.valueOf(unit.getPersistenceProvider()).startsWith("org.eclipse.persistence.")) {
+        if (isEclipseLink(unit)) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));
         }
         return bean;
+    }
+
+    private static boolean isEclipseLink(LocalContainerEntityManagerFactoryBean unit) {
+        return String.valueOf(unit.getPersistenceProvider()).startsWith("org.eclipse.persistence.");
+    }
+
+    private void listUncheckedConnections(
+            String name, LocalContainerEntityManagerFactoryBean unit, @Nullable HibernateUnit hibernate) {
+        EntityManagerFactory factory = unit.getNativeEntityManagerFactory(); // This waits until the unit is open.
+        PersistenceUnitInfo info = unit.getPersistenceUnitInfo();
+        if (hibernate != null && hibernate.wasInspected()) {
+            hibernate.reportUncheckedTenants();
+        } else if (!enlistments.isExcluded(name)
+                && !(isEclipseLink(unit)
+                        && info != null
+                        && EclipseLinkUnit.connectsThrough(factory, info.getJtaDataSource()))) {
+            RiskRegistry.of(beans.getBean(Nemcon.class).risks())
+                    .notChecked(
+                            RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                            name,
+                            "Nemcon cannot check that the persistence unit '" + name
+                                    + "' takes its connections from its"
+                                    + " DataSource. It can for EclipseLink without properties for connections, and for"
+                                    + " Hibernate if the starter's files in META-INF/services are kept");
+        }
     }
 
     @Override

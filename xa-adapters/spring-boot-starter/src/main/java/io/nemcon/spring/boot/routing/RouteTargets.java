@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ public final class RouteTargets {
     /** How long a server counts as read-only before it is asked again, because it may have been promoted. */
     private static final long READ_ONLY_TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** How long the answer holds whether a server is a replica. A failover can change that. */
+    private static final long REPLICATION_TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** The interval at which a router that is in use is asked for its targets. */
     private static final long LISTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -51,7 +55,11 @@ public final class RouteTargets {
             DataSource enlisted,
             boolean takesPart,
             @Nullable List<?> place,
-            Replication replication) {
+            AtomicReference<Asked> asked) {
+
+        Target(String key, DataSource enlisted, boolean takesPart, @Nullable List<?> place, Replication replication) {
+            this(key, enlisted, takesPart, place, new AtomicReference<>(new Asked(replication, System.nanoTime())));
+        }
         /** The first element of a place is the URL without its options, which ends with the database's name. */
         boolean isOnServerOf(Target other) {
             return place != null && other.place != null && serverOf(place).equals(serverOf(other.place));
@@ -62,6 +70,9 @@ public final class RouteTargets {
             return url.substring(0, url.lastIndexOf('/') + 1);
         }
     }
+
+    /** @param nanos when the server was asked, by {@link System#nanoTime} */
+    record Asked(Replication replication, long nanos) {}
 
     private final Router router;
     private final Enlister enlister;
@@ -189,6 +200,25 @@ public final class RouteTargets {
             return Optional.of("both keys lead to the same database");
         }
         return isStillReadOnly(named) ? Optional.of("that target is read-only") : Optional.empty();
+    }
+
+    /** Asks the target's server again if its answer is old. Other threads use that answer in the meantime. */
+    Replication replicationOf(Target target) {
+        Asked last = Objects.requireNonNull(target.asked().get());
+        long now = System.nanoTime();
+        if (now - last.nanos() < REPLICATION_TRUSTED_NANOS
+                || RoutedDataSource.beneath(target.enlisted()).isPresent()
+                || !target.asked().compareAndSet(last, new Asked(last.replication(), now))) {
+            return last.replication();
+        }
+        Replication current;
+        try (Connection connection = Suspension.connect(transactions, target.enlisted()::getConnection)) {
+            current = Replication.of(connection);
+        } catch (SQLException unreachable) {
+            current = Replication.unknown(unreachable);
+        }
+        target.asked().set(new Asked(current, now));
+        return current;
     }
 
     private boolean isStillReadOnly(Target target) {

@@ -7,6 +7,7 @@ import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
+import io.nemcon.xa.handle.WatchedConnections;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.Connection;
@@ -339,7 +340,7 @@ public final class RoutedDataSource {
         if (routing != Routing.AUTO || named.target().isOnServerOf(home.target())) {
             return;
         }
-        Replication replication = named.target().replication();
+        Replication replication = targets.replicationOf(named.target());
         String subject = name + ":" + named.key();
         switch (replication.state()) {
             case REPLICA ->
@@ -349,7 +350,7 @@ public final class RoutedDataSource {
                         "a transaction that began on '" + home.key() + "' was switched to '" + named.key()
                                 + "', whose server replicates another one and accepts writes");
             case UNKNOWN -> risks.notChecked(RiskKind.WRITABLE_REPLICA, subject, replication.reason());
-            case NONE -> {}
+            case NONE -> risks.withdraw(RiskKind.WRITABLE_REPLICA, subject);
         }
     }
 
@@ -419,12 +420,22 @@ public final class RoutedDataSource {
             return Suspension.connect(nemcon.transactionManager(), router::connect);
         }
         try {
-            return router.changesConnections()
+            Connection connection = router.changesConnections()
                     ? router.connect()
                     : route.target().enlisted().getConnection();
+            return route.target().takesPart() ? connection : watchOutsideTransaction(connection, route);
         } catch (SQLNonTransientException refused) {
             throw routes.byRequest.values().stream().allMatch(route::equals) ? refused : withRemedy(refused, route);
         }
+    }
+
+    /** A transaction that begins on a target with {@code enlist=false} stays there, also for its writes. */
+    @SuppressWarnings("ReferenceEquality") // A wrapper is another object.
+    private Connection watchOutsideTransaction(Connection connection, Route route) {
+        boolean isWatched = WatchedConnections.unwatched(connection) != connection;
+        return isWatched
+                ? connection
+                : WatchedConnections.watch(connection, name + ":" + route.key(), nemcon.enlister());
     }
 
     private SQLException withRemedy(SQLException refused, Route route) {

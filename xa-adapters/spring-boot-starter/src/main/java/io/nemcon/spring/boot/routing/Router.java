@@ -52,7 +52,7 @@ public abstract class Router {
     public abstract boolean changesConnections();
 
     /** Returns the targets that it has now, by their keys. */
-    abstract Map<String, DataSource> targets();
+    public abstract Map<String, DataSource> targets();
 
     /** Returns the target for the calling thread. */
     abstract DataSource target();
@@ -117,7 +117,7 @@ public abstract class Router {
         }
 
         @Override
-        Map<String, DataSource> targets() {
+        public Map<String, DataSource> targets() {
             Map<String, DataSource> targets = new LinkedHashMap<>();
             routing.getResolvedDataSources().forEach((key, target) -> targets.put(String.valueOf(key), target));
             DataSource fallback = routing.getResolvedDefaultDataSource();
@@ -170,7 +170,7 @@ public abstract class Router {
         }
 
         @Override
-        Map<String, DataSource> targets() {
+        public Map<String, DataSource> targets() {
             Map<String, DataSource> targets = new LinkedHashMap<>();
             ((Map<?, ?>) call(routing, "getDataSources"))
                     .forEach((key, target) -> targets.put(String.valueOf(key), pool(target)));

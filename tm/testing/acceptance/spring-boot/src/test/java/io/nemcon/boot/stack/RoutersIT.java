@@ -17,6 +17,7 @@ import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -363,14 +364,40 @@ class RoutersIT {
         assertThat(other.items()).containsExactly(1);
     }
 
-    @Test
-    void aSwitchToAWritableReplicaIsRefused() {
-        Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
-        JdbcTemplate admin = replica.asSuperuser();
+    private void subscribeToFirst(JdbcTemplate admin) {
         admin.execute("create subscription copy connection 'host=127.0.0.1 port="
                 + URI.create(first.url().substring("jdbc:".length())).getPort() + " user=shop dbname=" + first.name()
                 + "' publication items with (connect = false)");
         admin.execute("alter subscription copy enable");
+    }
+
+    @Test
+    void aServerThatBecomesAReplicaAfterTheStartIsFound() {
+        Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
+        JdbcTemplate admin = replica.asSuperuser();
+        try (Shop shop = start(
+                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
+                "nemcon.datasource.datasource-second.mode=local")) {
+            shop.inTransaction(() -> Pools.under("second", shop::count));
+            assertThat(shop.risks()).doesNotContain(RiskKind.WRITABLE_REPLICA);
+
+            subscribeToFirst(admin);
+            try {
+                await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                    shop.inTransaction(() -> Pools.under("second", shop::count));
+                    assertThat(shop.risks()).contains(RiskKind.WRITABLE_REPLICA);
+                });
+            } finally {
+                admin.execute("alter subscription copy disable");
+            }
+        }
+    }
+
+    @Test
+    void aSwitchToAWritableReplicaIsRefused() {
+        Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
+        JdbcTemplate admin = replica.asSuperuser();
+        subscribeToFirst(admin);
         try (Shop shop = start(
                 Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
                 "nemcon.risks=refuse",
