@@ -87,6 +87,11 @@ public interface Enlister {
          */
         default void beforeChange() throws SQLException {}
 
+        /** Whether {@link #beforeChange} has let a statement of any branch of the transaction pass. Cheap. */
+        default boolean hasChanges() {
+            return false;
+        }
+
         /** Returns the isolation level and access mode with which the branch has to begin. */
         default BranchSettings settings() {
             return BranchSettings.DEFAULTS;

@@ -21,10 +21,30 @@ public record Participant(SessionId session, Set<Integer> written) {
     /** Proxies limit the size of headers. Participants that do not fit are left out. */
     static final int LIST_LENGTH_MAX = 2_000;
 
-    private static final Pattern FORMAT = Pattern.compile("[1-9a-f][0-9a-f]{0,14}(?:\\.[0-9a-f]{8}){0,200}");
+    /** A participant with more hashes is skipped by the process that reads the header. */
+    private static final int HASHES_MAX = 200;
+
+    /** The length of a hash in a header, with its separator. */
+    private static final int HASH_LENGTH = 9;
+
+    private static final Pattern FORMAT =
+            Pattern.compile("[1-9a-f][0-9a-f]{0,14}(?:\\.[0-9a-f]{8}){0," + HASHES_MAX + "}");
 
     public Participant {
         written = Set.copyOf(written);
+    }
+
+    /** Whether the header of a call or a receipt can pass all of these participants on. */
+    public static boolean fitIntoHeader(List<Participant> participants) {
+        int length = -1;
+        for (Participant participant : participants) {
+            int hashes = participant.written().size();
+            if (hashes > HASHES_MAX) {
+                return false;
+            }
+            length += 1 + Long.toHexString(participant.session().index()).length() + hashes * HASH_LENGTH;
+        }
+        return length <= LIST_LENGTH_MAX;
     }
 
     /** Returns the participants as part of a header. */

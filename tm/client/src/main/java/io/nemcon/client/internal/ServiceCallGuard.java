@@ -29,8 +29,11 @@ public final class ServiceCallGuard {
 
     private static final int CAUSES_MAX = 20;
 
-    /** They only cause a warning, so a few are enough. */
-    private static final int UNREACHED_CALLS_MAX = 16;
+    /** Limit of the different calls of one transaction that are remembered because they could not connect. */
+    public static final int UNREACHED_CALLS_MAX = 1_000;
+
+    /** Stands among those calls for the ones beyond their limit. */
+    public static final String FURTHER_CALLS = "*";
 
     private static final Pattern USER_INFO_OR_QUERY = Pattern.compile("(?<=://)[^/?]*@|\\?.*");
 
@@ -134,8 +137,10 @@ public final class ServiceCallGuard {
     public void onFailure(String call, @Nullable Throwable failure) {
         if (sent || !isFailureToConnect(failure)) {
             markForRollback(call, failure == null ? "it was cancelled" : failure.toString());
-        } else if (unreachedCalls.size() < UNREACHED_CALLS_MAX) {
-            unreachedCalls.add(withoutSecrets(call));
+        } else {
+            String name = withoutSecrets(call);
+            boolean fits = unreachedCalls.size() < UNREACHED_CALLS_MAX || unreachedCalls.contains(name);
+            unreachedCalls.add(fits ? name : FURTHER_CALLS);
         }
         answered = true; // This comes last, so that no commit can begin before the mark is set.
     }

@@ -7,21 +7,25 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds writes of a thread whose transaction belongs to an application server or to Narayana. Both are looked for once,
- * at the first write. Thread-safe.
+ * Finds writes of a thread whose transaction belongs to an application server or to Narayana. Both are looked for at the
+ * first write. An application server shows its registry only to the threads that it manages, so if there is a naming
+ * service without one, each further thread looks once. Thread-safe.
  */
 final class ForeignTransactions implements WriteChecks.OutsideTransaction {
 
     private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
+    private static final String NO_NAMING_SERVICE = "javax.naming.NoInitialContextException";
     private static final String PROVIDER_URL = "java.naming.provider.url";
 
     /** Unlike Narayana's transaction manager, this class starts nothing when it is loaded. */
@@ -38,8 +42,13 @@ final class ForeignTransactions implements WriteChecks.OutsideTransaction {
 
     private final RiskRegistry risks;
 
-    /** Null before the first write. */
-    private volatile @Nullable List<Manager> managers;
+    private final Map<String, Manager> managers = new ConcurrentHashMap<>();
+
+    /** Whether another thread may find a registry. */
+    private volatile boolean searching = true;
+
+    @SuppressWarnings("ThreadLocalUsage") // Each client searches by itself.
+    private final ThreadLocal<Boolean> hasSearched = ThreadLocal.withInitial(() -> false);
 
     ForeignTransactions(RiskRegistry risks) {
         this.risks = risks;
@@ -47,12 +56,11 @@ final class ForeignTransactions implements WriteChecks.OutsideTransaction {
 
     @Override
     public void beforeWrite(String resource) throws SQLException {
-        List<Manager> known = managers;
-        if (known == null) {
-            known = find();
-            managers = known;
+        if (searching && !hasSearched.get()) {
+            hasSearched.set(true);
+            search();
         }
-        for (Manager manager : known) {
+        for (Manager manager : managers.values()) {
             if (hasTransaction(manager, resource)) {
                 risks.checkStatement(
                         RiskKind.FOREIGN_TRANSACTION,
@@ -71,35 +79,54 @@ final class ForeignTransactions implements WriteChecks.OutsideTransaction {
         }
     }
 
-    private static List<Manager> find() {
+    private void search() {
         ClassLoader loader = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
-        List<Manager> found = new ArrayList<>();
-        if (lookUpRegistry(loader) instanceof TransactionSynchronizationRegistry registry
-                && !registry.getClass().getPackageName().equals(ForeignTransactions.class.getPackageName())) {
-            found.add(new Manager("the application server", () -> {
-                int status = registry.getTransactionStatus();
-                return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
-            }));
-        }
         Probe narayana = findNarayana(loader);
         if (narayana != null) {
-            found.add(new Manager("Narayana", narayana));
+            add(new Manager("Narayana", narayana));
         }
-        return List.copyOf(found);
+        try {
+            if (!hasRemoteProvider(loader)) {
+                addServer(lookUpRegistry());
+            }
+        } catch (InvocationTargetException notFound) {
+            if (!notFound.getTargetException().getClass().getName().equals(NO_NAMING_SERVICE)) {
+                return;
+            }
+        } catch (ReflectiveOperationException | IOException | LinkageError absent) {
+            // There is no naming service.
+        }
+        searching = false;
+    }
+
+    private void addServer(@Nullable Object found) {
+        if (found == null || found.getClass().getPackageName().equals(ForeignTransactions.class.getPackageName())) {
+            return;
+        }
+        add(new Manager("the application server", () -> {
+            int status = statusOf(found);
+            return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
+        }));
+    }
+
+    /** The server's registry has another type if it uses javax.transaction, or its own copy of the API. */
+    private static int statusOf(Object registry) throws ReflectiveOperationException {
+        return registry instanceof TransactionSynchronizationRegistry known
+                ? known.getTransactionStatus()
+                : (Integer)
+                        registry.getClass().getMethod("getTransactionStatus").invoke(registry);
+    }
+
+    private void add(Manager manager) {
+        managers.putIfAbsent(manager.name(), manager);
     }
 
     /** By reflection, because an application may run without the module java.naming. */
-    private static @Nullable Object lookUpRegistry(ClassLoader loader) {
-        try {
-            return hasRemoteProvider(loader)
-                    ? null
-                    : Class.forName("javax.naming.InitialContext")
-                            .getMethod("doLookup", String.class)
-                            .invoke(null, REGISTRY);
-        } catch (ReflectiveOperationException | IOException | LinkageError absent) {
-            return null;
-        }
+    private static @Nullable Object lookUpRegistry() throws ReflectiveOperationException {
+        return Class.forName("javax.naming.InitialContext")
+                .getMethod("doLookup", String.class)
+                .invoke(null, REGISTRY);
     }
 
     /** A provider with a URL, such as LDAP, is no container, and a look-up would connect to it. */

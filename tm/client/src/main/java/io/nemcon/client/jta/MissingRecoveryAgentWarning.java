@@ -23,13 +23,15 @@ final class MissingRecoveryAgentWarning {
     private static final long AGENT_START_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final int RESOURCES_MAX = 1_000;
+
+    /** Limit of the checks that wait. A further resource is checked when it is enlisted again. */
+    private static final int PENDING_MAX = 1_000;
 
     private final Host host;
     private final Sessions sessions;
     private final Workers workers;
     private final RiskRegistry risks;
-    private final Set<ResourceName> checkedResources = ConcurrentHashMap.newKeySet();
+    private final Set<ResourceName> pending = ConcurrentHashMap.newKeySet();
 
     MissingRecoveryAgentWarning(Host host, Sessions sessions, Workers workers, RiskRegistry risks) {
         this.host = host;
@@ -53,7 +55,7 @@ final class MissingRecoveryAgentWarning {
             if (!sessions.hasAgentOf(name)) {
                 risks.check(KIND, name.value(), detail(name, type));
             }
-        } else if (checkedResources.size() < RESOURCES_MAX && checkedResources.add(name)) {
+        } else if (risks.isWorthChecking(KIND, name.value()) && pending.size() < PENDING_MAX && pending.add(name)) {
             workers.schedule(() -> reportIfNoAgent(name, type), AGENT_START_NANOS);
         }
     }
@@ -66,6 +68,7 @@ final class MissingRecoveryAgentWarning {
     }
 
     private void reportIfNoAgent(ResourceName name, String type) {
+        pending.remove(name);
         if (!sessions.hasAgentOf(name)) {
             risks.report(KIND, name.value(), detail(name, type));
         }

@@ -593,6 +593,8 @@ public class NemconTransaction implements Transaction {
 
     private final class Context implements BranchContext {
 
+        private volatile boolean hasChanges;
+
         @Override
         public long millisLeft() {
             return TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft());
@@ -623,6 +625,12 @@ public class NemconTransaction implements Transaction {
                 setRollbackOnly("a write was refused", refused);
                 throw refused;
             }
+            hasChanges = true;
+        }
+
+        @Override
+        public boolean hasChanges() {
+            return hasChanges;
         }
 
         @Override

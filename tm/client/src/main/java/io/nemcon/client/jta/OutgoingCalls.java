@@ -75,7 +75,7 @@ final class OutgoingCalls {
         this.transaction = parts.transaction();
         this.deadline = parts.deadline();
         this.environment = parts.environment();
-        this.participants = new Participants(self, environment.identity(), parts.branches());
+        this.participants = new Participants(self, environment.identity(), parts.branches(), environment.risks());
     }
 
     Participants participants() {
@@ -230,7 +230,16 @@ final class OutgoingCalls {
     /** A fallback may be right to go on without the service, so this is a risk, and not always a rollback. */
     private void reportUnreachedCalls() {
         for (String call : unreachedCalls) {
-            if (!CallNames.isRead(call)) {
+            if (call.equals(ServiceCallGuard.FURTHER_CALLS)) {
+                environment
+                        .risks()
+                        .notChecked(
+                                RiskKind.IGNORED_FAILED_CALL,
+                                call,
+                                "more than " + ServiceCallGuard.UNREACHED_CALLS_MAX + " different calls of one"
+                                        + " transaction could not connect, and the further ones are not remembered."
+                                        + " Make fewer calls in a transaction");
+            } else if (!CallNames.isRead(call)) {
                 report(
                         RiskKind.IGNORED_FAILED_CALL,
                         CallNames.serviceOf(call),

@@ -3,6 +3,8 @@ package io.nemcon.client.jta;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
@@ -23,13 +25,15 @@ final class Participants {
     private final SessionId ownSession;
     private final ServiceIdentity identity;
     private final BranchList branches;
+    private final RiskRegistry risks;
 
     /** For each other session, the hashes of the service and resources in which it has written. Guarded by this. */
     private final Map<SessionId, Set<Integer>> writeHashesBySession = new LinkedHashMap<>();
 
     private volatile boolean hasUnflushedChanges;
 
-    Participants(SessionId ownSession, ServiceIdentity identity, BranchList branches) {
+    Participants(SessionId ownSession, ServiceIdentity identity, BranchList branches, RiskRegistry risks) {
+        this.risks = risks;
         this.ownSession = ownSession;
         this.identity = identity;
         this.branches = branches;
@@ -86,6 +90,13 @@ final class Participants {
         all.add(new Participant(ownSession, own));
         synchronized (this) {
             writeHashesBySession.forEach((session, hashes) -> all.add(new Participant(session, hashes)));
+        }
+        if (!Participant.fitIntoHeader(all)) {
+            risks.notChecked(
+                    RiskKind.SHARED_DATABASE,
+                    "*",
+                    "the processes of a transaction and their resources do not all fit into the header of a call. Use"
+                            + " fewer services in a transaction, or fewer resources in a process");
         }
         return all;
     }

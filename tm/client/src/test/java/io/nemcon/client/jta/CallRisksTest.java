@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.http.PropagatingHttpClient;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.internal.ServiceCallGuard;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.node.host.Host;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
@@ -31,6 +34,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +123,58 @@ class CallRisksTest {
             nemcon.transactionManager().commit();
             assertThat(risksOf(nemcon)).isEmpty();
         }
+    }
+
+    private static void failToConnect(Nemcon nemcon, String service, int calls) {
+        for (int i = 0; i < calls; i++) {
+            ServiceCallGuard.Factory call =
+                    (ServiceCallGuard.Factory) nemcon.propagation().beginCall();
+            call.newGuard().onFailure("POST http://" + service + "/" + i, new ConnectException());
+        }
+    }
+
+    @Test
+    void failedCallsOfAnAcceptedServiceDoNotHideThatOfAnother() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE, "ignored-failed-call:mail")) {
+            beginAndWrite(nemcon);
+            failToConnect(nemcon, "mail", 100);
+            failToConnect(nemcon, "stock", 1);
+            assertRollsBack(nemcon.transactionManager());
+        }
+    }
+
+    @Test
+    void failedCallsBeyondTheLimitAreListedAsNotChecked() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.WARN)) {
+            beginAndWrite(nemcon);
+            failToConnect(nemcon, "mail", 1_001);
+            nemcon.transactionManager().commit();
+            assertThat(notChecked(nemcon)).containsExactly("ignored-failed-call:*");
+        }
+    }
+
+    @Test
+    void participantsThatDoNotFitIntoAHeaderAreListedAsNotChecked() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.WARN)) {
+            beginAndWrite(nemcon);
+            Set<Integer> written = IntStream.range(0, 120).boxed().collect(Collectors.toSet());
+            for (int session = 1_000; session < 1_002; session++) {
+                assertThat(notChecked(nemcon)).isEmpty();
+                ServiceCall call = nemcon.propagation().beginCall();
+                List<Participant> service = List.of(new Participant(new SessionId(session), written));
+                call.received(new Receipt(call.numbered().number(), Receipt.Kind.JOINED, service));
+                assertThat(call.participants()).containsAll(service);
+            }
+            nemcon.transactionManager().rollback();
+            assertThat(notChecked(nemcon)).containsExactly("shared-database:*");
+        }
+    }
+
+    private static List<String> notChecked(Nemcon nemcon) {
+        return nemcon.risks().list().stream()
+                .filter(risk -> risk.status() == Risk.Status.NOT_CHECKED)
+                .map(Risk::key)
+                .toList();
     }
 
     @Test

@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
@@ -89,6 +90,21 @@ class RecoveryNoticeTest {
                         second -> assertThat(second).contains("\"xa.Proxy\""),
                         third -> assertThat(third).contains("\"xa.RecoveryNoticeTest_1\""),
                         fourth -> assertThat(fourth).contains("\"mails\"", NamedXa.class.getName()));
+    }
+
+    @Test
+    void resourceIsCheckedAgainAfterItsRiskWasWithdrawn(@TempDir Path folder) throws Exception {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder))) {
+            for (int round = 0; round < 2; round++) {
+                RiskRegistry.of(nemcon.risks()).resourceClosed("stock");
+                nemcon.transactionManager().begin();
+                nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("stock", new FakeXa()));
+                nemcon.transactionManager().commit();
+                Awaitility.await().untilAsserted(() -> assertThat(nemcon.risks().list())
+                        .extracting(Risk::key)
+                        .containsExactly("resource-without-agent:stock"));
+            }
+        }
     }
 
     private static Nemcon refusing(Path folder) {
