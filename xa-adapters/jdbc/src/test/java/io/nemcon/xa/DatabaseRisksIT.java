@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -25,10 +26,12 @@ import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
 import jakarta.transaction.RollbackException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.h2.jdbcx.JdbcDataSource;
@@ -383,6 +386,83 @@ class DatabaseRisksIT {
     }
 
     @Test
+    void aListedServerThatIsDownIsNotCheckedInTwoPhaseMode() throws Exception {
+        String url = mariaDb();
+        FaultProxy down = FaultProxy.start(TestMariaDb.port());
+        down.close();
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        keep(orders(nemcon)
+                .url(url.replace("/" + DATABASE, ",localhost:" + down.port() + "/" + DATABASE))
+                .build());
+
+        assertThat(nemcon.risks().list()).singleElement().satisfies(risk -> {
+            assertThat(risk.key()).isEqualTo("several-servers:orders");
+            assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED);
+        });
+    }
+
+    /** The servers are asked again only after a minute, so one test covers all modes. */
+    @Test
+    void settingsThatChangeAfterTheStartStopBranchesUntilTheyAreCorrected() throws Exception {
+        String url = mariaDb();
+        Undo.in(url, null, null).installAll();
+        TestMariaDb.recreateDatabase("stock");
+        UnaryOperator<NemconDataSourceBuilder> mySql = mySql();
+        TestMySql.resetDatabase("listed");
+        TestMariaDb.recreateDatabase("listed");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSourceBuilder listed = NemconDataSource.builder(nemcon, "listed")
+                .url("jdbc:mariadb://127.0.0.1:" + TestMariaDb.port() + ",127.0.0.1:" + TestMySql.port()
+                        + "/listed?user=root&allowPublicKeyRetrieval=true")
+                .mode(Mode.LOCAL);
+        NemconDataSource onMySql =
+                keep(mySql.apply(NemconDataSource.builder(nemcon, "mysql")).build());
+        keep(() -> TestMySql.execute("set global read_only = off", "set global innodb_flush_log_at_trx_commit = 1"));
+        TestMySql.execute("set global read_only = on");
+        List<NemconDataSource> sources = List.of(
+                onMySql,
+                keep(listed.build()),
+                keep(orders(nemcon).url(url).mode(Mode.UNDO).build()),
+                keep(NemconDataSource.builder(nemcon, "stock")
+                        .url(TestMariaDb.url("stock", TestMariaDb.port()))
+                        .build()));
+        TestMySql.execute("set global read_only = off", "set global innodb_flush_log_at_trx_commit = 2");
+        AutoCloseable restore = keep(() -> TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 1"));
+        TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 2");
+        TestMariaDb.execute(url, "create procedure archive_items() insert into archive.item select id from item");
+
+        await().atMost(Duration.ofMinutes(2)).until(() -> countRefused(nemcon, sources) == sources.size());
+        assertThat(nemcon.risks().list())
+                .extracting(Risk::key)
+                .contains(
+                        "several-servers:listed",
+                        "unforced-commits:mysql",
+                        "unforced-commits:orders",
+                        "unforced-commits:stock",
+                        "uncaptured-routine:orders");
+
+        restore.close();
+        TestMariaDb.execute(url, "drop procedure archive_items");
+        await().atMost(Duration.ofMinutes(1)).until(() -> countRefused(nemcon, sources) == 2);
+        assertThat(nemcon.risks().list()).extracting(Risk::subject).doesNotContain("orders", "stock");
+    }
+
+    private static int countRefused(Nemcon nemcon, List<NemconDataSource> sources) throws Exception {
+        int refused = 0;
+        for (NemconDataSource source : sources) {
+            nemcon.userTransaction().begin();
+            try {
+                PlainSql.number(source, "select 1");
+            } catch (SQLException e) {
+                refused += e.getCause() instanceof RiskRefusedException ? 1 : 0;
+            } finally {
+                nemcon.userTransaction().rollback();
+            }
+        }
+        return refused;
+    }
+
+    @Test
     void aRoutineThatWritesToAnotherDatabaseInUndoMode() throws Exception {
         String url = mariaDb();
         TestMariaDb.execute(url, "create procedure add_item() insert into item select id from archive.item");
@@ -414,5 +494,36 @@ class DatabaseRisksIT {
 
         proxy.toClient().flipAfter(5 + TestMySql.selectValue("select version()").length() + 2);
         assertRefused(RiskKind.DATABASE_PROXY, "a proxy sits between", proxied);
+    }
+
+    @Test
+    void aProxyThatAppearsAfterTheStartStopsBranches() throws Exception {
+        mariaDb();
+        FaultProxy toMySql = keep(FaultProxy.start(TestMySql.port()));
+        FaultProxy toMariaDb = keep(FaultProxy.start(TestMariaDb.port()));
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSourceBuilder orders = mySql().apply(orders(nemcon)).url(TestMySql.url(DATABASE, toMySql.port()));
+        NemconDataSourceBuilder stock =
+                NemconDataSource.builder(nemcon, "stock").url(TestMariaDb.url(DATABASE, toMariaDb.port()));
+
+        awaitRefusalBehindProxy(nemcon, orders, toMySql, TestMySql.selectValue("select version()"));
+        String version = TestMariaDb.selectValue(TestMariaDb.url("", TestMariaDb.port()), "select version()");
+        awaitRefusalBehindProxy(nemcon, stock, toMariaDb, (version.startsWith("10.") ? "5.5.5-" : "") + version);
+
+        assertThat(nemcon.risks().list())
+                .extracting(Risk::key)
+                .contains("database-proxy:orders", "database-proxy:stock");
+    }
+
+    /** It may take several attempts, because the agent's connection can get the changed byte. */
+    private void awaitRefusalBehindProxy(
+            Nemcon nemcon, NemconDataSourceBuilder builder, FaultProxy proxy, String version) throws SQLException {
+        NemconDataSource source = keep(builder.maximumPoolSize(1).build());
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            Connection old = source.getConnection();
+            proxy.toClient().flipAfter(5 + version.length() + 2);
+            source.unwrap(HikariDataSource.class).evictConnection(old);
+            return countRefused(nemcon, List.of(source)) == 1;
+        });
     }
 }

@@ -432,6 +432,12 @@ public final class Decisions implements AutoCloseable {
      * standby. A standby that was seen once is remembered, because it may still take over after losing its connection.
      */
     private Optional<String> evaluateUnsuitableReason(ServerState state) {
+        if (mustBeLastResource && state.unsuitableReason().equals(ServerState.REASON_UNREADABLE)) {
+            risks.notChecked(
+                    RiskKind.UNSAFE_LAST_RESOURCE,
+                    ServerState.REASON_UNREADABLE
+                            + ". That needs SELECT on pg_replication_slots, pg_stat_replication and pg_roles");
+        }
         if (state.unsuitableReason().equals(ServerState.REASON_HAS_STANDBY)) {
             standbyWasSeen = true;
         }

@@ -52,6 +52,9 @@ public record ServerState(
      */
     public static final String REASON_MAY_HAVE_STANDBY = "it may have a standby that is not connected now";
 
+    /** The reason if the server does not tell how it forces and replicates its commits. */
+    public static final String REASON_UNREADABLE = "the server's replication status can't be read";
+
     static final String REASON_NOT_POSTGRESQL = "last resource commit is only proven safe on PostgreSQL";
 
     /** Returns the state of a database about which nothing is known. */

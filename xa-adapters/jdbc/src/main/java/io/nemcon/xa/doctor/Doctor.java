@@ -19,7 +19,6 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.timeouts.ServerTimeouts;
 import io.nemcon.xa.undo.install.UndoCommandLine;
 import io.nemcon.xa.vendor.VendorAdapter;
-import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -57,7 +56,10 @@ public final class Doctor {
      * @throws IllegalArgumentException if there is no such class, or it refuses a property
      */
     public static Diagnosis examine(AdapterSettings settings) {
-        TimeLeft timeLeft = new TimeLeft(LIMIT);
+        return examine(settings, new TimeLeft(LIMIT));
+    }
+
+    static Diagnosis examine(AdapterSettings settings, TimeLeft timeLeft) {
         DatabaseAdapter adapter = VendorAdapter.forSettings(settings);
         if (settings.mode() == Mode.LOCAL && (adapter == null || !adapter.knowsLocalMode(settings))) {
             return LocalExamination.examine(settings, timeLeft);
@@ -132,12 +134,7 @@ public final class Doctor {
             try (HikariDataSource pool = new HikariDataSource(config)) {
                 List<Finding> found =
                         new ArrayList<>(new Trial(settings, probe, database, ConnectionPool.of(pool), timeLeft).run());
-                DatabaseLockWaits waits = database instanceof DatabaseLockWaits.Owner owner ? owner.lockWaits() : null;
-                if (waits != null && timeLeft.millis() > 0) {
-                    waits.check(settings.mode())
-                            .map(Doctor::forApplicationsOnly)
-                            .ifPresent(found::add);
-                }
+                LockWaitsCheck.run(database, settings, timeLeft).ifPresent(found::add);
                 try (Connection connection = pool.getConnection()) {
                     ServerTimeouts.check(connection, !(adapter instanceof VendorAdapter))
                             .ifPresent(found::add);
@@ -148,12 +145,6 @@ public final class Doctor {
         } catch (SQLException | PoolInitializationException e) {
             return List.of(Finding.problem("connection pool", String.valueOf(e.getMessage()), ""));
         }
-    }
-
-    /** The doctor cannot tell whose user it has, and agents never read lock waits. */
-    private static Finding forApplicationsOnly(Finding note) {
-        return Finding.note(
-                note.check(), note.words() + ". A standalone agent's user needs no fix for this", note.mend());
     }
 
     private static boolean hasProblem(Facts facts) {

@@ -21,8 +21,23 @@ final class LocalExamination {
     private LocalExamination() {}
 
     static Diagnosis examine(AdapterSettings settings, TimeLeft timeLeft) {
-        return new Diagnosis(
-                settings.name().toString(), facts(settings), CommitMode.LOCAL, List.of(), timeLeft.taken());
+        Facts facts = facts(settings);
+        boolean usable = facts.findings().stream().noneMatch(one -> one.verdict() == Finding.Verdict.PROBLEM);
+        List<Finding> further = usable ? checkLockWaits(settings, timeLeft) : List.of();
+        return new Diagnosis(settings.name().toString(), facts, CommitMode.LOCAL, further, timeLeft.taken());
+    }
+
+    private static List<Finding> checkLockWaits(AdapterSettings settings, TimeLeft timeLeft) {
+        try {
+            LocalDatabase database = LocalDatabase.open(settings);
+            try {
+                return LockWaitsCheck.run(database, settings, timeLeft).stream().toList();
+            } finally {
+                database.close();
+            }
+        } catch (SQLException e) {
+            return List.of(Finding.skipped(LockWaitsCheck.NAME, String.valueOf(e.getMessage())));
+        }
     }
 
     private static Facts facts(AdapterSettings settings) {

@@ -1,5 +1,7 @@
 package io.nemcon.xa.doctor;
 
+import io.nemcon.core.text.Durations;
+import io.nemcon.xa.diagnosis.Finding;
 import java.time.Duration;
 
 /** Time limit of an examination, by the monotonic clock. */
@@ -20,7 +22,8 @@ final class TimeLeft {
         return Duration.ofNanos(System.nanoTime() - beganNanos);
     }
 
-    Duration limit() {
-        return limit;
+    /** Returns the finding for a check that there is no time for. */
+    Finding skip(String check) {
+        return Finding.skipped(check, "the time limit of " + Durations.exact(limit.toMillis()) + " was reached");
     }
 }

@@ -11,7 +11,6 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
-import io.nemcon.core.text.Durations;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -91,9 +90,7 @@ final class Trial {
 
     private void check(String name, RecoverableResource another, Check check) {
         if (timeLeft.millis() <= 0) {
-            found.add(Finding.skipped(
-                    name,
-                    "the time limit of " + Durations.exact(timeLeft.limit().toMillis()) + " was reached"));
+            found.add(timeLeft.skip(name));
             return;
         }
         try {

@@ -40,6 +40,8 @@ public class CounterTable {
 
     protected static final String NAME = "nemcon_counter";
 
+    private static final String CHECK_NAME = "commit counter";
+
     /** The key of the row that has the id. */
     private static final long ID_KEY = 0;
 
@@ -127,18 +129,43 @@ public class CounterTable {
         return probe(connection);
     }
 
-    /** Returns a finding for the doctor if this user is known to be unable to count commits. */
+    /** Whether {@link #probe} also finds out if this user may create the table. */
+    protected boolean probesCreation(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /** Returns a finding for the doctor unless this user is known to be able to count commits, or need not. */
     public static Optional<Finding> check(Connection connection, AdapterSettings settings) throws SQLException {
         CounterTable table = of(connection, settings);
         connection.setAutoCommit(true);
-        return table.mayLag(connection)
-                ? Optional.empty()
-                : table.probe(connection)
-                        .map(why -> Finding.risk(
-                                RiskKind.UNNOTICED_RESTORE,
-                                "commit counter",
-                                table.describeRefusal(why),
-                                table.createAndGrantSql(settings.userInWords())));
+        if (table.mayLag(connection)) {
+            return Optional.empty();
+        }
+        String fix = table.createAndGrantSql(settings.userInWords());
+        boolean probesCreation = table.probesCreation(connection);
+        if (!probesCreation && !table.hasId(connection)) {
+            return Optional.of(new Finding(
+                            CHECK_NAME,
+                            Finding.Verdict.SKIPPED,
+                            "not tested, because this user does not see the table " + table.name + " yet",
+                            "run the doctor again after the first transaction over several databases")
+                    .withRisk(RiskKind.UNNOTICED_RESTORE));
+        }
+        return (probesCreation ? table.probe(connection) : table.tryUpdate(connection))
+                .map(why -> Finding.risk(RiskKind.UNNOTICED_RESTORE, CHECK_NAME, table.describeRefusal(why), fix));
+    }
+
+    /** Changes no row. */
+    private Optional<String> tryUpdate(Connection connection) throws SQLException {
+        try {
+            execute(connection, "UPDATE " + name + " SET steps = 0 WHERE writer = -1");
+            return Optional.empty();
+        } catch (SQLException e) {
+            if (isNoAnswer(connection, e)) {
+                throw e;
+            }
+            return Optional.of("this user lacks privileges on it");
+        }
     }
 
     final String describeRefusal(String why) {

@@ -36,4 +36,14 @@ final class H2CounterTable extends CounterTable {
             return false;
         }
     }
+
+    /** An administrator may do everything. */
+    @Override
+    protected boolean probesCreation(Connection connection) throws SQLException {
+        return !H2Database.isTooOld(connection)
+                && queryString(
+                                connection,
+                                "SELECT 1 FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER AND IS_ADMIN")
+                        != null;
+    }
 }

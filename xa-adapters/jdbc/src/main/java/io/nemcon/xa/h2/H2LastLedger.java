@@ -18,16 +18,21 @@ final class H2LastLedger {
 
     private static final String CONSTANT_NAME = "NEMCON_LEDGER";
 
-    private H2LastLedger() {}
+    private volatile String obstacle = "";
 
     /**
      * Records this ledger's id, and describes the different ledger that was recorded before. Returns an empty string if
      * there was none.
      */
-    static String recordAndDescribePrevious(Connection connection, GroupId ownLedger) throws SQLException {
+    String recordAndDescribePrevious(Connection connection, GroupId ownLedger) throws SQLException {
         if (H2Identity.queryString(connection, "SELECT DATABASE_PATH()") == null) {
             return "";
         }
+        if (H2Database.isTooOld(connection)) {
+            obstacle = "Nemcon leaves a sign only in version 2 of H2";
+            return "";
+        }
+        obstacle = "";
         String last = readLast(connection);
         if (ownLedger.toString().equals(last)) {
             return "";
@@ -37,8 +42,14 @@ final class H2LastLedger {
             statement.execute("CREATE CONSTANT IF NOT EXISTS PUBLIC." + CONSTANT_NAME + " VALUE '" + ownLedger + "'");
         } catch (SQLException notAllowed) {
             LOG.debug("the constant {} could not be written", CONSTANT_NAME, notAllowed);
+            obstacle = "this user may not create the constant PUBLIC." + CONSTANT_NAME;
         }
         return describe(last);
+    }
+
+    /** Says why {@link #recordAndDescribePrevious} has recorded nothing; empty if it has, or need not. */
+    String obstacle() {
+        return obstacle;
     }
 
     /** Like {@link #recordAndDescribePrevious}, but records nothing. */

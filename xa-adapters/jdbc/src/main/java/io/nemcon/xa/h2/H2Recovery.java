@@ -34,6 +34,7 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
     private final Door connections;
     private final H2PreparedBranches preparedBranches;
     private final AgentsDecisions decisions;
+    private final H2LastLedger lastLedger = new H2LastLedger();
 
     /** Whether the database identity that {@link #place} last returned included the random id. */
     private boolean databaseIdReported;
@@ -183,8 +184,13 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
 
     @Override
     public String signOfOtherLedger(GroupId ownLedger) throws ResourceUnreachableException {
-        String evidence = ask(open -> H2LastLedger.recordAndDescribePrevious(open, ownLedger));
+        String evidence = ask(open -> lastLedger.recordAndDescribePrevious(open, ownLedger));
         return evidence.isEmpty() ? decisions.signOfOtherLedger(ownLedger) : evidence;
+    }
+
+    @Override
+    public String whyLedgersMissEachOther() {
+        return lastLedger.obstacle();
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.util.List;
 /** Finds the traces of each mode in H2. */
 public final class H2RecoveryDialect implements RecoveryDialect {
 
+    private final H2LastLedger ledgerSigns = new H2LastLedger();
+
     @Override
     public boolean accepts(Connection connection) throws SQLException {
         return "H2".equals(connection.getMetaData().getDatabaseProductName());
@@ -53,5 +55,15 @@ public final class H2RecoveryDialect implements RecoveryDialect {
     @Override
     public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
         return H2LastLedger.describeOther(connection, own);
+    }
+
+    @Override
+    public String showLedger(Connection connection, GroupId own) throws SQLException {
+        return ledgerSigns.recordAndDescribePrevious(connection, own);
+    }
+
+    @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerSigns.obstacle();
     }
 }

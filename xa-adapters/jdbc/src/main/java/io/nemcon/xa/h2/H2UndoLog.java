@@ -52,6 +52,8 @@ final class H2UndoLog implements UndoLog {
 
     private final DecisionTable decisions = new DecisionTable();
 
+    private final H2LastLedger lastLedger = new H2LastLedger();
+
     private final ReachedNumber positionTracker = new ReachedNumber();
 
     /**
@@ -240,7 +242,12 @@ final class H2UndoLog implements UndoLog {
 
     @Override
     public String evidenceOfOtherLedger(Connection connection, boolean pooled, GroupId ownLedger) throws SQLException {
-        return H2LastLedger.recordAndDescribePrevious(connection, ownLedger);
+        return lastLedger.recordAndDescribePrevious(connection, ownLedger);
+    }
+
+    @Override
+    public String whyLedgersMissEachOther() {
+        return lastLedger.obstacle();
     }
 
     @Override

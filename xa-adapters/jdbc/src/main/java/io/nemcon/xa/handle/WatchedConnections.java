@@ -22,6 +22,7 @@ public final class WatchedConnections {
 
     private final Check check;
     private volatile boolean wraps;
+    private volatile boolean listedAsNotChecked;
 
     /**
      * HikariCP ignores the eviction of a connection that is not of its own class. The connections of an application's
@@ -50,12 +51,16 @@ public final class WatchedConnections {
         if (wraps) {
             return WatchedObject.connection(connection, check);
         }
-        RiskRegistry.of(check.enlister().risks())
-                .notChecked(
-                        RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
-                        check.resource(),
-                        "the connections that the application's HikariCP pool gives out outside transactions are"
-                                + " watched only with RiskPolicy.REFUSE");
+        if (!listedAsNotChecked) {
+            RiskRegistry.of(check.enlister().risks())
+                    .notChecked(
+                            RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                            check.resource(),
+                            "the connections that the application's HikariCP pool gives out outside transactions are"
+                                    + " watched only with RiskPolicy.REFUSE. Until then, no other risk of their writes is"
+                                    + " found either");
+            listedAsNotChecked = true;
+        }
         return connection;
     }
 

@@ -65,6 +65,10 @@ public final class DatabaseRisks {
         return !(inMemory && kind.needsCrash());
     }
 
+    public boolean isInMemory() {
+        return inMemory;
+    }
+
     /** Whether such a risk would be refused. */
     public boolean refuses(RiskKind kind) {
         return applies(kind) && registry.refuses(kind, resource);

@@ -1,4 +1,4 @@
-package io.nemcon.xa.local;
+package io.nemcon.xa.internal;
 
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.client.risk.RiskKind;
@@ -6,14 +6,32 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.ServerLists;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Asks each server of a URL whether it accepts writes. Unlike the other modes, local mode works with several that do. */
-final class WritableServers {
+/** Asks each server of a URL whether it accepts writes. */
+public final class WritableServers {
+
+    /** Implemented by an adapter whose driver chooses among the servers of a URL. See also {@link ServerLists}. */
+    public interface ChosenByDriver {
+
+        /** Returns a URL for each server of the list. Any other URL is returned as the only element. */
+        List<String> urlsOfServers(String url);
+
+        /** Returns what tells this server from all others; empty if it is a standby, or one of several primaries. */
+        String primaryServer(Connection connection) throws SQLException;
+    }
+
+    private interface Question {
+        /** Returns an empty string if the server does not accept writes. */
+        String nameIfWritable(String url, Connection connection) throws SQLException;
+    }
 
     private static final String CHECK = "one server";
 
@@ -26,35 +44,59 @@ final class WritableServers {
     private WritableServers() {}
 
     /** Returns no finding if the URL has one server, or one that accepts writes. */
-    static List<Finding> check(AdapterSettings settings) {
+    public static List<Finding> check(AdapterSettings settings) {
         String url = DRIVERS_CHOICE.matcher(settings.url()).replaceFirst("$1");
-        if (!(Adapters.forUrl(url) instanceof ServerLists lists)) {
-            return List.of();
+        DatabaseAdapter adapter = Adapters.forUrl(url);
+        if (adapter instanceof ServerLists lists) {
+            return check(
+                    settings,
+                    lists.split(url),
+                    (server, connection) -> lists.isReadOnly(connection) ? "" : server,
+                    "run SET GLOBAL read_only = ON on the replicas, and put that into their configuration");
         }
-        List<String> servers = lists.split(url).stream().distinct().toList();
+        if (adapter instanceof ChosenByDriver chosen) {
+            return check(
+                    settings,
+                    chosen.urlsOfServers(url),
+                    (server, connection) -> chosen.primaryServer(connection),
+                    "stop the former primary, and make it a standby of the new one");
+        }
+        return List.of();
+    }
+
+    private static List<Finding> check(AdapterSettings settings, List<String> listed, Question question, String fix) {
+        List<String> servers = listed.stream().distinct().toList();
         if (servers.size() == 1) {
             return List.of();
         }
         if (settings.sideConnections() != null) {
             return notChecked("its URL lists several servers, and Nemcon has no login of its own to ask each of them");
         }
-        int writable = 0;
-        String failure = "";
+        Set<String> writable = new HashSet<>();
+        String silent = "";
         for (String server : servers) {
             try (Connection connection = Connecting.connect(server, settings.driverProperties(), CONNECT_TIMEOUT_MS)) {
-                writable += lists.isReadOnly(connection) ? 0 : 1;
+                connection.setNetworkTimeout(Runnable::run, (int) CONNECT_TIMEOUT_MS);
+                writable.add(question.nameIfWritable(server, connection));
             } catch (SQLException e) {
-                failure = JdbcPasswords.masked(server) + " does not answer";
+                silent = server;
             }
         }
-        if (writable > 1) {
+        writable.remove("");
+        if (writable.size() > 1) {
             return List.of(Finding.risk(
                     RiskKind.SEVERAL_SERVERS,
                     CHECK,
-                    writable + " servers of " + JdbcPasswords.masked(settings.url()) + " accept writes",
-                    "run SET GLOBAL read_only = ON on the replicas, and put that into their configuration"));
+                    writable.size() + " servers of " + JdbcPasswords.masked(settings.url()) + " accept writes",
+                    fix));
         }
-        return failure.isEmpty() ? List.of() : notChecked(failure);
+        return silent.isEmpty() ? List.of() : unanswered(silent);
+    }
+
+    /** Returns the finding for a server of the list that could not be asked. */
+    public static List<Finding> unanswered(String server) {
+        return notChecked(
+                JdbcPasswords.masked(server) + " does not answer. Start it as a replica, or remove it from the URL");
     }
 
     private static List<Finding> notChecked(String why) {

@@ -19,6 +19,8 @@ import io.nemcon.xa.handle.SnapshotMarkers;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.internal.DatabaseRisks;
+import io.nemcon.xa.internal.RepeatedChecks;
+import io.nemcon.xa.internal.WritableServers;
 import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -34,6 +36,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Any JDBC database in local mode, reached by its URL or through a data source of the application. Thread-safe. */
@@ -44,6 +47,13 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                     + " two-phase commit. Such a transaction cannot span services, and can use no lock beside a"
                     + " database in undo mode. A commit inside a stored procedure cannot be prevented, and is"
                     + " reported if the transaction rolls back.";
+
+    private static final String NEEDS_PRIMARY = "this check needs the primary";
+
+    private static final Finding WITHOUT_ADAPTER = Finding.skipped(
+                    "durability",
+                    "Nemcon has no adapter that could ask whether this database forces and replicates its commits")
+            .withRisk(RiskKind.UNSAFE_LAST_RESOURCE);
 
     private final AdapterSettings settings;
 
@@ -66,6 +76,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     private final String limits;
     private final Decisions decisions;
+    private final RepeatedChecks servers;
     private final CommittingStatements committing = new CommittingStatements();
 
     private LocalDatabase(
@@ -91,6 +102,8 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         this.connection = connection;
         this.table = table;
         this.rules = rules;
+        this.servers =
+                new RepeatedChecks(settings, Set.of(RiskKind.SEVERAL_SERVERS), () -> WritableServers.check(settings));
         this.decisions = new Decisions(settings, table, connection, true);
     }
 
@@ -142,10 +155,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
             throws SQLException {
         Finding decidedBy = DecisionCheck.checkLastResourceUse(table, connection, true);
         if (!(dialect instanceof DatabaseAdapter)) {
-            new DatabaseRisks(settings)
-                    .notChecked(
-                            RiskKind.UNSAFE_LAST_RESOURCE,
-                            "Nemcon has no adapter that could ask whether this database forces and replicates its commits");
+            new DatabaseRisks(settings).report(List.of(WITHOUT_ADAPTER));
         }
         RecoveryDialect server = decidedBy.risk() == null ? null : RecoveryDialect.of(connection);
         return server != null && server.isReadOnlyServer(connection) ? decidedBy.withRisk(null) : decidedBy;
@@ -159,10 +169,13 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         LocalDialect dialect = LocalDialect.of(connection);
         FailoverDialect failover = failoverOf(dialect, connection);
         if (failover != null && failover.isReadOnly(connection)) {
-            return List.of(Finding.note(
-                    "transactions",
-                    "the server is read-only, so it can only serve transactions that read this database alone",
-                    "point the URL at the primary"));
+            return List.of(
+                    Finding.note(
+                            "transactions",
+                            "the server is read-only, so it can only serve transactions that read this database alone",
+                            "point the URL at the primary"),
+                    Finding.skipped(DecisionCheck.TABLE_CHECK_NAME, NEEDS_PRIMARY),
+                    Finding.skipped(DecisionCheck.DECIDED_BY_CHECK_NAME, NEEDS_PRIMARY));
         }
         DecisionTable table = dialect.decisionTable(connection);
         Finding decisions = DecisionCheck.checkTableAccess(table, connection, settings.userInWords());
@@ -175,6 +188,9 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                                 : "a transaction can use this database alone"),
                 decisions,
                 DecisionCheck.checkLastResourceUse(table, connection, true)));
+        if (!(dialect instanceof DatabaseAdapter)) {
+            findings.add(WITHOUT_ADAPTER);
+        }
         findings.addAll(WritableServers.check(settings));
         return findings;
     }
@@ -194,6 +210,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         try {
+            servers.beforeBranch();
             return newBranch(id, context, borrowed);
         } catch (SQLException e) {
             borrowed.discard();
@@ -269,6 +286,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     @Override
     public void close() {
+        servers.close();
         if (lockWaits != null) {
             lockWaits.close();
         }

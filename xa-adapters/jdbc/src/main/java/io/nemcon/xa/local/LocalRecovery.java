@@ -17,8 +17,8 @@ import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.FailoverDialect;
+import io.nemcon.xa.recovery.LedgerSigns;
 import io.nemcon.xa.recovery.ModeRecovery;
-import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -35,8 +35,13 @@ final class LocalRecovery implements ModeRecovery {
     private final AdapterSettings settings;
     private final SharedConnection connection;
 
-    /** Holds the sign of an embedded ledger. The other connection is closed too often for that. */
-    private final SharedConnection ledgerSign;
+    /**
+     * Holds the sign of an embedded ledger. The agent's own connection is closed now and then, so a ledger that starts just
+     * then finds the sign only some seconds later. A client that refuses the risk therefore opens another one.
+     */
+    private final SharedConnection signHolder;
+
+    private final LedgerSigns ledgerSigns;
 
     private final AgentsDecisions decisions;
     private final CheckedServer checked;
@@ -53,7 +58,14 @@ final class LocalRecovery implements ModeRecovery {
         this.failover = failover;
         this.settings = settings;
         this.connection = connection;
-        this.ledgerSign = new SharedConnection(settings::connect, settings.verifyTimeout());
+        boolean needsLastingSign = failover != null
+                && settings.sideConnections() == null
+                && RiskRegistry.of(settings.risks())
+                        .refuses(
+                                RiskKind.SHARED_EMBEDDED_LEDGER, settings.name().value());
+        this.signHolder =
+                needsLastingSign ? new SharedConnection(settings::connect, settings.verifyTimeout()) : connection;
+        this.ledgerSigns = new LedgerSigns(settings);
         this.checked = new CheckedServer(this::withConnection, table);
         this.decisions = new AgentsDecisions(table, checked, settings.verifyTimeout());
     }
@@ -141,7 +153,7 @@ final class LocalRecovery implements ModeRecovery {
     @Override
     public void close() {
         connection.release();
-        ledgerSign.release();
+        signHolder.release();
     }
 
     @Override
@@ -150,22 +162,15 @@ final class LocalRecovery implements ModeRecovery {
         return connected.isEmpty() ? decisions.signOfOtherLedger(own) : connected;
     }
 
-    /**
-     * Rows show another ledger only after it has committed to several databases. A sign that shows it at once costs a
-     * connection, so only a client that refuses the risk leaves one, and only on a primary.
-     */
+    @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerSigns.obstacle();
+    }
+
+    /** Rows show another ledger only after it has committed to several databases. These signs show it at once. */
     private String showLedger(GroupId own) throws ResourceUnreachableException {
-        FailoverDialect server = failover;
-        if (server == null
-                || settings.sideConnections() != null
-                || !RiskRegistry.of(settings.risks()).refuses(RiskKind.SHARED_EMBEDDED_LEDGER, name().value())) {
-            return "";
-        }
         try {
-            return ledgerSign.run(open -> {
-                RecoveryDialect dialect = RecoveryDialect.of(open);
-                return dialect == null || server.isReadOnly(open) ? "" : dialect.showLedger(open, own);
-            });
+            return signHolder.run(open -> ledgerSigns.signOfOther(open, own));
         } catch (SQLException e) {
             throw new ResourceUnreachableException("resource " + name(), e);
         }

@@ -4,14 +4,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads the objects of databases in MariaDB and MySQL. The server silently omits those on which the user has no
@@ -43,9 +40,6 @@ record Catalog(Connection connection, boolean caseless) {
     private static final String VIEWS = "SELECT TABLE_NAME, VIEW_DEFINITION, '' FROM information_schema.VIEWS"
             + " WHERE TABLE_SCHEMA = ? AND IS_UPDATABLE = 'YES'";
 
-    private static final Pattern TRIGGER_GRANT = Pattern.compile(
-            "GRANT [^`]*\\b(?:TRIGGER|ALL PRIVILEGES)\\b[^`]* ON (?:\\*|[`\"]([^`\"]++)[`\"])\\.\\* TO ");
-
     /**
      * @param name for a trigger, that of its table
      * @param text empty if the user may not read it
@@ -57,8 +51,9 @@ record Catalog(Connection connection, boolean caseless) {
     }
 
     /** Returns the engine of each table that has no transactions. The map compares names as the server does. */
-    Map<String, String> engines(String database) throws SQLException {
-        Map<String, String> engines = caseless ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new TreeMap<>();
+    NavigableMap<String, String> engines(String database) throws SQLException {
+        NavigableMap<String, String> engines =
+                caseless ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new TreeMap<>();
         definitions(ENGINES, database).forEach(table -> engines.put(table.name(), table.text()));
         return engines;
     }
@@ -79,34 +74,8 @@ record Catalog(Connection connection, boolean caseless) {
         return definitions(VIEWS + LIMIT, database);
     }
 
-    /** Unlike the tables of privileges, SHOW GRANTS includes the active roles. */
-    boolean mayReadTriggers(String database) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet grants = statement.executeQuery("SHOW GRANTS")) {
-            while (grants.next()) {
-                Matcher grant = TRIGGER_GRANT.matcher(grants.getString(1));
-                if (grant.lookingAt() && (grant.group(1) == null || matches(database, grant.group(1)))) {
-                    return true;
-                }
-            }
-            return false;
-        }
-    }
-
-    /** A grant names its databases as LIKE does. */
-    private boolean matches(String database, String like) {
-        StringBuilder regex = new StringBuilder(caseless ? "(?i)" : "");
-        boolean escaped = false;
-        for (int at = 0; at < like.length(); at++) {
-            char c = like.charAt(at);
-            if (!escaped && (c == '%' || c == '_')) {
-                regex.append(c == '%' ? ".*" : ".");
-            } else if (escaped || c != '\\') {
-                regex.append(Pattern.quote(String.valueOf(c)));
-            }
-            escaped = !escaped && c == '\\';
-        }
-        return database.matches(regex.toString());
+    Grants grants() throws SQLException {
+        return Grants.of(connection, caseless);
     }
 
     private List<Definition> definitions(String sql, String database) throws SQLException {

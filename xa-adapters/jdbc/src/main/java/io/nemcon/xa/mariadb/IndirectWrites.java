@@ -32,6 +32,9 @@ final class IndirectWrites {
     /** Limit of the reasons that {@link #unread} names. */
     private static final int NAMED_MAX = 10;
 
+    private static final String HIDDEN_ROUTINES =
+            "its routines need GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON mysql.proc in MariaDB";
+
     private static final List<Event> OF_TABLES = List.of(Event.INSERT, Event.UPDATE, Event.DELETE);
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|`[^`]*+`");
@@ -61,6 +64,9 @@ final class IndirectWrites {
     /** The routines of which not all statements are known. */
     private final Set<Use> opaque = new HashSet<>();
 
+    /** The tables of joins in triggers and routines, of which the text does not tell whether they are updated. */
+    private final Set<Use> possibleUpdates = new HashSet<>();
+
     /** What may hide a write to one of the {@link #engines}. */
     private final Set<String> unread = new TreeSet<>();
 
@@ -82,16 +88,18 @@ final class IndirectWrites {
             throws SQLException {
         IndirectWrites writes = new IndirectWrites(database, catalog.caseless());
         Set<String> read = new HashSet<>();
+        Grants grants = withTables ? catalog.grants() : null;
         for (String next = writes.database; !next.isEmpty(); next = writes.nextDatabase(read)) {
             read.add(next);
             writes.readRoutines(catalog, next);
-            if (withTables) {
+            if (grants != null) {
                 writes.addTables(next, read.size() == 1 ? ownEngines : catalog.engines(next));
-                writes.readTriggers(catalog, next);
+                writes.readTriggers(catalog, grants, next);
                 writes.readViews(catalog, next);
             }
         }
-        if (withTables) {
+        if (grants != null) {
+            writes.findUnseenObjects(catalog, grants);
             writes.findUnseenTables(catalog, read);
         }
         writes.spread();
@@ -163,8 +171,8 @@ final class IndirectWrites {
         }
     }
 
-    private void readTriggers(Catalog catalog, String in) throws SQLException {
-        if (!catalog.mayReadTriggers(in)) {
+    private void readTriggers(Catalog catalog, Grants grants, String in) throws SQLException {
+        if (!grants.showAllTriggers(in)) {
             unread.add("its triggers need GRANT TRIGGER ON `" + in + "`.*");
         }
         for (Definition trigger : limited(catalog.triggers(in))) {
@@ -195,7 +203,7 @@ final class IndirectWrites {
 
     private void onHiddenRoutine(Use call) {
         opaque.add(call);
-        unread.add("its routines need GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON mysql.proc in MariaDB");
+        unread.add(HIDDEN_ROUTINES);
     }
 
     private void addBody(Use owner, String body) {
@@ -203,6 +211,9 @@ final class IndirectWrites {
             if (!write.target().name().startsWith("nemcon_")) {
                 usesOf(write, databaseOf(write.target(), owner.database())).forEach(use -> addCause(use, owner));
             }
+        }
+        for (Target table : Write.possiblyUpdatedIn(body)) {
+            possibleUpdates.add(use(Event.UPDATE, databaseOf(table, owner.database()), table.name(), ""));
         }
         usesTemporaryTables |=
                 InnoDbCatalogChecks.TEMPORARY.matcher(Write.codeOf(body)).find();
@@ -236,6 +247,21 @@ final class IndirectWrites {
         return found;
     }
 
+    /** The catalog omits these without a trace, and a function that it omits looks like one of the server's. */
+    private void findUnseenObjects(Catalog catalog, Grants grants) throws SQLException {
+        if (!grants.showAllTables(database)
+                && !(routines.isEmpty() && catalog.tablesAndViews(database).isEmpty())) {
+            unseen.add("the tables that only its triggers, routines or views use need GRANT REFERENCES ON `" + database
+                    + "`.*");
+        }
+        if (causes.keySet().stream()
+                .anyMatch(use -> use.event() == Event.FUNCTION
+                        && !routines.contains(use)
+                        && !grants.listAllRoutines(use.database()))) {
+            unread.add(HIDDEN_ROUTINES);
+        }
+    }
+
     /** A trigger, routine or view has the privileges of its definer, so it can write to what this user cannot see. */
     private void findUnseenTables(Catalog catalog, Set<String> read) throws SQLException {
         Map<String, List<String>> visible = new HashMap<>();
@@ -267,6 +293,9 @@ final class IndirectWrites {
         writesToSuchTables.forEach((write, table) -> causesOf(write)
                 .forEach(cause ->
                         reached.computeIfAbsent(cause, any -> new TreeSet<>()).add(table)));
+        possibleUpdates.stream()
+                .filter(use -> writesToSuchTables.containsKey(use) || reached.containsKey(use))
+                .forEach(use -> unread.add("in a trigger or routine, " + Write.describePossibleUpdate(use.name())));
         committing.addAll(callersOf(committing));
         opaque.addAll(callersOf(opaque));
         causes.clear();

@@ -15,11 +15,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds writes to tables without transactions, and calls of procedures that commit, in MariaDB and MySQL. What the catalog
@@ -43,6 +46,10 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
     static final Pattern TEMPORARY = Pattern.compile("\\btemporary\\s+table\\b", Pattern.CASE_INSENSITIVE);
 
+    /** The definition of a routine may contain such a statement too. */
+    private static final Pattern ONLY_TEMPORARY =
+            Pattern.compile("\\s*+(?:create|drop)\\s++(?:or\\s++replace\\s++)?temporary\\b", Pattern.CASE_INSENSITIVE);
+
     /** A function of another database. */
     private static final Pattern QUALIFIED_CALL = Pattern.compile("\\.`?[A-Za-z_][\\w$]*+`?\\s*+\\(");
 
@@ -54,7 +61,7 @@ final class InnoDbCatalogChecks implements CatalogChecks {
     private static final Set<String> PLAIN_CHANGES = Set.of("insert", "update", "delete", "replace");
 
     /** First words of the other statements that run the functions in their text. */
-    private static final Set<String> CALLING_FUNCTIONS = Set.of("select", "with", "values", "do", "set", "prepare");
+    private static final Set<String> CALLING_FUNCTIONS = Set.of("select", "with", "values", "do", "set");
 
     private final RiskyObjectsCache objects;
 
@@ -66,6 +73,9 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
     /** The tables without transactions that the database had when the warning came. */
     private record Suspicion(String database, Set<String> tables) {}
+
+    /** What a USE has selected. It holds until the driver reports another database than it did then. */
+    private record Selection(String database, String ofDriver) {}
 
     private final Map<Target, Suspicion> suspects = new ConcurrentHashMap<>();
 
@@ -86,7 +96,8 @@ final class InnoDbCatalogChecks implements CatalogChecks {
     public void schemaChanged(String sql) {
         if (TEMPORARY.matcher(sql).find()) {
             usesTemporaryTables = true;
-        } else {
+        }
+        if (!ONLY_TEMPORARY.matcher(sql).lookingAt()) {
             objects.invalidate();
         }
     }
@@ -102,6 +113,11 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         /** What the branch has written to or called; kept only where a warning would lead to refusals. */
         private final Set<Target> written = ConcurrentHashMap.newKeySet();
 
+        /** Whether a USE has run since the server was asked for the current database. Not every driver notices one. */
+        private volatile boolean selectionUnknown;
+
+        private volatile @Nullable Selection selection;
+
         Branch(Connection own, StatementRisks risks) {
             this.own = own;
             this.risks = risks;
@@ -110,53 +126,83 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         @Override
         public void beforeChange(String sql) throws SQLException {
             String current = currentDatabase();
-            if (proceduresCommit && mayCall(sql)) {
+            boolean plain = isPlainChange(sql);
+            if (proceduresCommit && !plain) {
                 checkCalls(sql, current);
             }
             if (isHarmless(sql, current) && suspects.isEmpty()) {
                 return;
             }
-            for (Target target : WrittenTables.of(sql)) {
-                String database = databaseOf(target, current);
-                if (!database.isEmpty() && !SqlText.firstWord(sql, 0).equals("call")) {
-                    checkTable(database, target.name());
+            for (Target table : plain ? WrittenTables.of(sql) : tablesOfEachStatement(sql)) {
+                String database = databaseOf(table, current);
+                if (!database.isEmpty()) {
+                    checkTable(database, table.name());
                 }
-                if (readsWarnings && isRefusing()) {
-                    checkSuspect(new Target(database, target.name()));
+            }
+            if (readsWarnings && isRefusing()) {
+                for (Target target : WrittenTables.of(sql)) {
+                    checkSuspect(new Target(databaseOf(target, current), target.name()));
                 }
             }
             checkIndirect(sql, current);
+            if (!plain) {
+                listDynamicSql(sql, current);
+            }
+            if (!plain || SqlText.firstWord(sql, 0).equals("update")) {
+                listPossibleUpdates(sql, current);
+            }
         }
 
-        /** Only under refusal does a query wait for the catalog. Otherwise the warning after a rollback tells. */
+        private static List<Target> tablesOfEachStatement(String sql) {
+            return Write.allIn(sql).stream()
+                    .filter(write -> !write.event().isOfRoutine())
+                    .map(Write::target)
+                    .toList();
+        }
+
         @Override
         public void beforeQuery(String sql) throws SQLException {
-            if (!readsWarnings || !isRefusing()) {
+            if (!readsWarnings) {
                 return;
             }
             String word = SqlText.firstWord(sql, 0);
-            if (!CALLING_FUNCTIONS.contains(word)) {
-                return;
-            }
-            String current = currentDatabase();
-            if (word.equals("prepare")) {
-                checkPrepared(sql, current);
-            } else if (sql.indexOf('(') >= 0 && !isHarmless(sql, current)) {
-                checkIndirect(sql, current);
+            if (word.equals("use")) {
+                selectionUnknown = true;
+            } else if (word.equals("prepare")) { // Its text shows only here, and not when it is executed.
+                beforeChange(Write.codeOf(sql));
+            } else if (CALLING_FUNCTIONS.contains(word)) {
+                String current = currentDatabase();
+                if (sql.indexOf('(') >= 0 && !isHarmless(sql, current)) {
+                    checkIndirect(sql, current);
+                }
             }
         }
 
-        /** The text of a prepared statement shows only here, and not when it is executed. */
-        private void checkPrepared(String sql, String current) throws SQLException {
-            String code = Write.codeOf(sql);
-            if (!Write.hasDynamicSql(code)) {
-                beforeChange(code);
-            } else if (!current.isEmpty() && !objects.of(current).isEmpty()) {
+        private void listDynamicSql(String sql, String current) {
+            if (!current.isEmpty() && !objects.of(current).isEmpty() && Write.hasDynamicSql(Write.codeOf(sql))) {
                 risks.registry()
                         .notChecked(
                                 RiskKind.NON_TRANSACTIONAL_TABLE,
                                 risks.resource(),
-                                "a transaction prepares dynamic SQL in a database that has a table without transactions");
+                                "a transaction runs dynamic SQL in a database that has a table without transactions."
+                                        + " Send the statement's own text, or convert the table");
+            }
+        }
+
+        private void listPossibleUpdates(String sql, String current) {
+            for (Target table : Write.possiblyUpdatedIn(sql)) {
+                String database = databaseOf(table, current);
+                RiskyObjects known = database.isEmpty() ? RiskyObjects.NONE : objects.of(database);
+                Set<String> reached =
+                        new TreeSet<>(known.indirect().tablesBehind(new Write(Write.Event.UPDATE, table, Set.of())));
+                known.storedName(table.name()).ifPresent(reached::add);
+                for (String name : reached) {
+                    risks.registry()
+                            .notChecked(
+                                    RiskKind.NON_TRANSACTIONAL_TABLE,
+                                    risks.resource() + ":" + name,
+                                    Write.describePossibleUpdate(table.name()));
+                }
             }
         }
 
@@ -169,8 +215,8 @@ final class InnoDbCatalogChecks implements CatalogChecks {
                     && (current.isEmpty() || objects.of(current).isEmpty());
         }
 
-        private static boolean mayCall(String sql) {
-            return !PLAIN_CHANGES.contains(SqlText.firstWord(sql, 0)) || SqlText.hasSeveral(sql);
+        private static boolean isPlainChange(String sql) {
+            return PLAIN_CHANGES.contains(SqlText.firstWord(sql, 0)) && !SqlText.hasSeveral(sql);
         }
 
         private static String databaseOf(Target target, String current) {
@@ -270,8 +316,9 @@ final class InnoDbCatalogChecks implements CatalogChecks {
                     + String.join(", ", tables.stream().limit(NAMED_MAX).toList());
         }
 
-        private void checkTable(String database, String table) throws SQLException {
-            if (!objects.of(database).engines().containsKey(table)) {
+        private void checkTable(String database, String name) throws SQLException {
+            String table = objects.of(database).storedName(name).orElse(null);
+            if (table == null) {
                 return;
             }
             String subject = risks.resource() + ":" + table;
@@ -355,6 +402,17 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         private String currentDatabase() throws SQLException {
+            String ofDriver = databaseOfDriver();
+            if (selectionUnknown) {
+                selection =
+                        new Selection(Objects.requireNonNullElse(Queries.text(own, "SELECT DATABASE()"), ""), ofDriver);
+                selectionUnknown = false;
+            }
+            Selection selected = selection;
+            return selected != null && selected.ofDriver().equals(ofDriver) ? selected.database() : ofDriver;
+        }
+
+        private String databaseOfDriver() throws SQLException {
             boolean isKnownDriver = !Drivers.isMariaDb(own) || DriverSession.isOfMariaDbDriver(own);
             return Objects.requireNonNullElse(isKnownDriver ? Drivers.databaseOf(own) : own.getCatalog(), "");
         }

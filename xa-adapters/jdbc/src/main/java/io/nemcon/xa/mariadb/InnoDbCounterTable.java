@@ -93,4 +93,9 @@ final class InnoDbCounterTable extends CounterTable {
     protected boolean force(Connection connection) {
         return true; // A step is as durable as the commits that it counts.
     }
+
+    @Override
+    protected boolean probesCreation(Connection connection) {
+        return true;
+    }
 }

@@ -28,6 +28,8 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     private static final String REDO_CAPTURE = "SELECT 1 FROM information_schema.ROUTINES"
             + " WHERE ROUTINE_SCHEMA = DATABASE() AND ROUTINE_NAME = 'nemcon_keep'";
 
+    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
+
     /** Whether MySQL lets this user list prepared branches; null if that has to be found out. */
     private @Nullable Boolean mayRecover;
 
@@ -149,6 +151,11 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
 
     @Override
     public String showLedger(Connection connection, GroupId own) throws SQLException {
-        return new InnoDbLedgerLocks().signOfOther(connection, own);
+        return ledgerLocks.signOfOther(connection, own);
+    }
+
+    @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerLocks.obstacle();
     }
 }

@@ -43,6 +43,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
     private final MariaDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
     private final SnapshotCounter snapshots;
+    private final InnoDbServerWatch server;
 
     /** Why a branch could not write its witness; empty if it can, or can create the table for it. */
     private volatile String hindrance;
@@ -55,6 +56,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
         this.hindrance = hindrance;
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new MariaDbKeeping(settings);
+        this.server = new InnoDbServerWatch(settings);
         this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
                 settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
@@ -87,6 +89,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         try {
+            server.beforeBranch();
             org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
             if (!hindrance.isEmpty()) {
                 requireTable(connection);
@@ -94,6 +97,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
             boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
             MariaDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
             Owner owner = owners.of(connection);
+            server.checkDirect(connection, owner);
             MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
@@ -146,6 +150,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
 
     @Override
     public void close() {
+        server.close();
         lockWaits.close();
         snapshots.close();
     }

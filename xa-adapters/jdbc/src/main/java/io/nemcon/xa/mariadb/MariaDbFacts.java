@@ -4,6 +4,7 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.internal.DatabaseRisks;
+import io.nemcon.xa.internal.WritableServers;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
@@ -243,7 +244,22 @@ final class MariaDbFacts {
     /** Checks that the primary can be told from the other servers of the URL, as far as they answer. */
     private boolean hasOnePrimary() {
         List<String> servers = ServerList.split(settings.url());
-        if (servers.size() == 1 || servers.stream().filter(this::isWritable).count() <= 1) {
+        if (servers.size() == 1) {
+            return true;
+        }
+        int writable = 0;
+        String silent = "";
+        for (String server : servers) {
+            try {
+                writable += isWritable(server) ? 1 : 0;
+            } catch (SQLException down) {
+                silent = server;
+            }
+        }
+        if (writable == 1 && !silent.isEmpty()) {
+            findings.addAll(WritableServers.unanswered(silent));
+        }
+        if (writable <= 1) {
             return true;
         }
         problem(
@@ -254,12 +270,10 @@ final class MariaDbFacts {
         return false;
     }
 
-    private boolean isWritable(String url) {
+    private boolean isWritable(String url) throws SQLException {
         try (Connection connection = Connecting.connect(
                 url, settings.driverProperties(), settings.verifyTimeout().toMillis())) {
             return !ServerList.isReadOnly(connection);
-        } catch (SQLException down) {
-            return false;
         }
     }
 

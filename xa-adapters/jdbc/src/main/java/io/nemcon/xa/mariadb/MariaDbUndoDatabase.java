@@ -43,6 +43,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
     private final VoteNumbers numbers;
     private final DatabaseLockWaits lockWaits;
     private final SnapshotCounter snapshots;
+    private final InnoDbServerWatch server;
     private final RowLogging rowLogging = new RowLogging();
 
     /**
@@ -61,6 +62,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
     private volatile boolean triggersLock;
 
     private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
+        this.server = new InnoDbServerWatch(settings);
         this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
                 settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
@@ -90,6 +92,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
             settler.awaitPendingCommits();
         }
         try {
+            server.beforeBranch();
             Connection connection = Drivers.own(borrowed.connection(), settings.url());
             rowLogging.prefer(connection);
             MariaDbWork work = new MariaDbWork(
@@ -198,6 +201,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
 
     @Override
     public void close() {
+        server.close();
         settler.close();
         lockWaits.close();
         snapshots.close();

@@ -433,6 +433,11 @@ final class MariaDbUndoLog implements UndoLog {
     }
 
     @Override
+    public List<String> missingSafeguards(Connection connection) throws SQLException {
+        return limitations(connection);
+    }
+
+    @Override
     public String whyLedgersMissEachOther() {
         return ledgerLocks.obstacle();
     }

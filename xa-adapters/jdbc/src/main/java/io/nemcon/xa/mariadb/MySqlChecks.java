@@ -65,7 +65,7 @@ final class MySqlChecks {
                                     + " or prepared",
                             "SET PERSIST sync_binlog = 1")));
 
-    private static final Finding BEHIND_A_PROXY = Finding.risk(
+    static final Finding BEHIND_A_PROXY = Finding.risk(
             RiskKind.DATABASE_PROXY,
             "direct connection",
             "a proxy sits between this process and the server, so deadlocks that span this database end only by a"
@@ -78,17 +78,23 @@ final class MySqlChecks {
     static List<Finding> run(MariaDbInspection server, AdapterSettings settings) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("server version", "MySQL " + server.text("SELECT VERSION()")));
-        for (Check check : CHECKS) {
-            if (!"1".equals(server.text("SELECT " + check.condition()))) {
-                findings.add(check.otherwise());
-            }
-        }
+        findings.addAll(checkSettings(server));
         OptionalLong told = Drivers.connectionIdTold(DriverConnections.unwrapFully(server.connection()));
         // ProxySQL answers the query by itself if it has no sum.
         if (told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))) {
             findings.add(BEHIND_A_PROXY);
         }
         findings.add(preparedBranches(server, settings));
+        return findings;
+    }
+
+    static List<Finding> checkSettings(MariaDbInspection server) throws SQLException {
+        List<Finding> findings = new ArrayList<>();
+        for (Check check : CHECKS) {
+            if (!"1".equals(server.text("SELECT " + check.condition()))) {
+                findings.add(check.otherwise());
+            }
+        }
         return findings;
     }
 

@@ -41,6 +41,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
     private final MariaDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
     private final SnapshotCounter snapshots;
+    private final InnoDbServerWatch server;
 
     private MySqlDatabase(AdapterSettings settings, WitnessRows rows, boolean readsMayWrite) {
         Door connections = MariaDbInspection.connectionFactory(settings);
@@ -49,6 +50,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
         this.markers = new Witnesses(
                 settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows);
         this.keeping = new MariaDbKeeping(settings);
+        this.server = new InnoDbServerWatch(settings);
         this.snapshots = MariaDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(settings, connections, new InnoDbLockWaits(true));
     }
@@ -69,6 +71,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         try {
+            server.beforeBranch();
             Connection connection = Drivers.own(borrowed.connection(), settings.url());
             if (!Trials.isTrial(id)) {
                 markers.prepareTable(connection);
@@ -76,6 +79,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
             boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
             boolean captured = !readOnly && keeping.wordsOf(id, connection) != null;
             Owner owner = owners.of(connection);
+            server.checkDirect(connection, owner);
             MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
             boolean direct = ConnectionOwners.isDirect(connection, owner);
             boolean multiQueries = direct && !captured && ConnectorJ.allowsMultiQueries(connection);
@@ -137,6 +141,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
 
     @Override
     public void close() {
+        server.close();
         lockWaits.close();
         snapshots.close();
     }

@@ -2,7 +2,9 @@ package io.nemcon.xa.mariadb;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
+import java.util.Collections;
+import java.util.NavigableMap;
+import java.util.Optional;
 
 /**
  * The tables and procedures of one database whose work a rollback does not undo. Never changed after it was read.
@@ -10,9 +12,9 @@ import java.util.Map;
  * @param engines the engine of each table that has no transactions; it compares names as the server does
  * @param indirect what else writes to such tables, or commits
  */
-record RiskyObjects(Map<String, String> engines, IndirectWrites indirect) {
+record RiskyObjects(NavigableMap<String, String> engines, IndirectWrites indirect) {
 
-    static final RiskyObjects NONE = new RiskyObjects(Map.of(), IndirectWrites.NONE);
+    static final RiskyObjects NONE = new RiskyObjects(Collections.emptyNavigableMap(), IndirectWrites.NONE);
 
     /**
      * @param withProcedures whether a procedure can commit in this mode, unnoticed if the application then dies
@@ -21,11 +23,16 @@ record RiskyObjects(Map<String, String> engines, IndirectWrites indirect) {
     static RiskyObjects read(Connection connection, String database, boolean withProcedures, boolean withOtherDatabases)
             throws SQLException {
         Catalog catalog = Catalog.of(connection);
-        Map<String, String> engines = catalog.engines(database);
+        NavigableMap<String, String> engines = catalog.engines(database);
         boolean withTables = withOtherDatabases || !engines.isEmpty();
         return withTables || withProcedures
                 ? new RiskyObjects(engines, IndirectWrites.read(catalog, database, engines, withTables))
                 : NONE;
+    }
+
+    /** Returns the catalog's spelling of this table's name; empty unless it is a table without transactions. */
+    Optional<String> storedName(String table) {
+        return engines.containsKey(table) ? Optional.of(engines.floorKey(table)) : Optional.empty();
     }
 
     /** Whether no statement can write to a table without transactions. */

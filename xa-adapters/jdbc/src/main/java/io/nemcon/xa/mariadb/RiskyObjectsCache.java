@@ -9,7 +9,9 @@ import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +45,9 @@ final class RiskyObjectsCache {
     private final AtomicLong version = new AtomicLong();
     private final ReentrantLock reading = new ReentrantLock();
     private final AtomicBoolean refreshing = new AtomicBoolean();
+
+    /** The databases whose latest read has failed. Guarded by {@link #reading}. */
+    private final Set<String> unreadable = new HashSet<>();
 
     /** Whether the latest read has failed. No statement waits for the next one then. */
     private volatile boolean failing;
@@ -89,6 +94,7 @@ final class RiskyObjectsCache {
             RiskyObjects objects = read(database, before);
             if (entries.size() >= DATABASES_MAX) {
                 entries.clear();
+                unreadable.retainAll(Set.of(database));
             }
             entries.put(database, new Entry(objects, versionBefore, System.nanoTime()));
             return objects;
@@ -106,11 +112,12 @@ final class RiskyObjectsCache {
         return entry.version() == version.get() && System.nanoTime() - entry.readNanos() < nanos;
     }
 
-    private void reportUnread(String database, String unread) {
+    private void reportUnread(String database, String before, String unread) {
         String subject = settings.name().value() + ":" + database + ".*";
-        if (unread.isEmpty()) {
+        if (!unread.equals(before) || unread.isEmpty()) { // After one grant, another one may be missing.
             risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, subject);
-        } else {
+        }
+        if (!unread.isEmpty()) {
             risks.notChecked(
                     RiskKind.NON_TRANSACTIONAL_TABLE,
                     subject,
@@ -123,24 +130,28 @@ final class RiskyObjectsCache {
         String resource = settings.name().value();
         SharedConnection side = new SharedConnection(settings::connect, TIMEOUT);
         try {
-            boolean withOtherDatabases = risks.policy() == RiskPolicy.REFUSE && settings.mode() != Mode.UNDO;
+            boolean withOtherDatabases = settings.mode() != Mode.UNDO;
             RiskyObjects objects = side.run(connection ->
                     RiskyObjects.read(connection, database, settings.mode() == Mode.LOCAL, withOtherDatabases));
-            if (failing) {
-                failing = false;
+            failing = false;
+            unreadable.remove(database);
+            if (unreadable.isEmpty()) {
                 risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":*");
             }
             known.indirect().engines().keySet().stream()
                     .filter(table -> !objects.indirect().engines().containsKey(table))
                     .forEach(table -> risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":" + table));
-            reportUnread(database, objects.indirect().unread());
+            reportUnread(database, known.indirect().unread(), objects.indirect().unread());
             return objects;
         } catch (SQLException unread) {
             failing = true;
+            unreadable.add(database);
             risks.notChecked(
                     RiskKind.NON_TRANSACTIONAL_TABLE,
                     resource + ":*",
-                    "the engines of its tables could not be read (SQLState " + unread.getSQLState() + ")");
+                    "the engines of its tables could not be read (SQLState " + unread.getSQLState()
+                            + "). That takes one more connection, which has to answer within " + TIMEOUT.toSeconds()
+                            + " seconds");
             return known;
         } finally {
             side.close();

@@ -70,6 +70,11 @@ final class ServerChecks {
         directConnection();
         sqlMode();
         prepared();
+        return runForSettings();
+    }
+
+    /** Runs only the checks for risks of two-phase mode. */
+    List<Finding> runForSettings() throws SQLException {
         durability();
         replication();
         return findings;

@@ -2,6 +2,7 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.TextCache;
+import io.nemcon.xa.mariadb.undo.WriteTargets;
 import io.nemcon.xa.mariadb.undo.WriteTargets.Target;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -63,13 +64,44 @@ record Write(Event event, Target target, Set<String> columns) {
     private static final Pattern ASSIGNED_COLUMN =
             Pattern.compile("(?:\\bset\\s|,)\\s*+(?:[\\w$`]++\\.)?`?([\\w$]++)`?\\s*+=", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern COLUMN_WITHOUT_TABLE =
+            Pattern.compile("(?:\\bset\\s|,)\\s*+`?[\\w$]++`?\\s*+=", Pattern.CASE_INSENSITIVE);
+
     private static final Pattern IN_BRACKETS = Pattern.compile("\\([^()]*+\\)");
 
     private static final TextCache<List<Write>> WRITES = new TextCache<>(Write::find);
 
+    private static final TextCache<List<Target>> POSSIBLY_UPDATED = new TextCache<>(Write::findPossiblyUpdated);
+
     /** Returns the writes and the calls of routines in a statement, or in the body of a trigger or routine. */
     static List<Write> allIn(String sql) {
         return WRITES.get(sql);
+    }
+
+    /** Returns the further tables of each UPDATE with a join, if it assigns a column without naming the table. */
+    static List<Target> possiblyUpdatedIn(String sql) {
+        return POSSIBLY_UPDATED.get(sql);
+    }
+
+    static String describePossibleUpdate(String table) {
+        return "an UPDATE joins " + table + " and assigns a column without naming its table. Put the table's name or"
+                + " alias before each column that it sets";
+    }
+
+    private static List<Target> findPossiblyUpdated(String sql) {
+        List<Target> tables = new ArrayList<>();
+        for (String statement : codeOf(sql).split(";", -1)) {
+            if (eventsOf(statement).contains(Event.UPDATE)
+                    && COLUMN_WITHOUT_TABLE
+                            .matcher(IN_BRACKETS.matcher(statement).replaceAll(" "))
+                            .find()) {
+                List<Target> written = WrittenTables.of(statement);
+                WriteTargets.of(statement, "").stream()
+                        .filter(table -> !written.contains(table))
+                        .forEach(tables::add);
+            }
+        }
+        return List.copyOf(tables);
     }
 
     /** Returns the text without its string literals and comments. Constant dynamic SQL becomes a plain statement. */

@@ -53,7 +53,8 @@ final class Pooler {
     /** Tries whether a transaction can be recognized on the server, as it must be to be ended. */
     static boolean showsBackend(Connection connection, Duration timeout) throws SQLException {
         connection.setAutoCommit(false);
-        PostgresSession trial = new PostgresSession(connection, timeout, new Start(null, ""), new VoteQueryCache());
+        PostgresSession trial =
+                new PostgresSession(connection, timeout, new Start(null, ""), new VoteQueryCache(), false);
         boolean visible = trial.backend().isVisible(connection);
         trial.reset();
         connection.setAutoCommit(true);

@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.PrimaryServer;
+import io.nemcon.xa.internal.WritableServers;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
@@ -21,12 +22,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
 public final class PostgresAdapter
         implements DatabaseAdapter,
                 ScheduleDialect.Provider,
                 PrimaryServer.Provider,
+                WritableServers.ChosenByDriver,
                 CounterTable.Provider,
                 RedoDialect.Provider,
                 LocalDialect,
@@ -36,6 +39,11 @@ public final class PostgresAdapter
     @Override
     public boolean accepts(String url) {
         return url.startsWith("jdbc:postgresql:");
+    }
+
+    @Override
+    public List<String> urlsOfServers(String url) {
+        return PostgresServerList.split(url);
     }
 
     @Override

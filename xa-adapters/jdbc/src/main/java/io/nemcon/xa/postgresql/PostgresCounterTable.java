@@ -108,4 +108,9 @@ final class PostgresCounterTable extends CounterTable {
     protected boolean force(Connection connection) {
         return true;
     }
+
+    @Override
+    protected boolean probesCreation(Connection connection) {
+        return true;
+    }
 }

@@ -14,6 +14,7 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.internal.DatabaseRisks;
+import io.nemcon.xa.internal.RepeatedChecks;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.socket.ChangingServer;
 import io.nemcon.xa.socket.OverlappingSockets;
@@ -28,13 +29,12 @@ import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
@@ -53,7 +53,10 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
 
     private final AdapterSettings settings;
 
-    private volatile boolean hasForeignTables = true;
+    private final RepeatedChecks servers;
+
+    /** See {@link ForeignWrites#areVisible}. Checked for each new connection of the pool. */
+    private volatile boolean seesForeignWrites = true;
 
     private final PostgresTimelines timelines = new PostgresTimelines();
     private final VoteQueryCache voteQueries = new VoteQueryCache();
@@ -81,10 +84,14 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
         this.settings = settings;
         this.preparable = preparable;
+        this.servers = new RepeatedChecks(
+                settings,
+                Set.of(RiskKind.SEVERAL_SERVERS, RiskKind.UNFORCED_COMMITS),
+                () -> PostgresFacts.ofChangingRisks(settings));
         this.unknownIdentity = new UnknownIdentity(settings);
         this.decisions = new Decisions(
                 settings,
-                new PostgresDecisionTable(unknownIdentity),
+                new PostgresDecisionTable(unknownIdentity, settings),
                 new SharedConnection(PostgresInspection.connectionFactory(settings), settings.verifyTimeout()),
                 !preparable);
         this.reports = new LeftReports(settings.url());
@@ -121,30 +128,36 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         return database;
     }
 
-    private void checkDurability() {
+    private void checkServers() {
         DatabaseRisks risks = new DatabaseRisks(settings);
         try {
-            risks.report(PostgresFacts.ofDurability(settings));
+            risks.report(PostgresFacts.ofChangingRisks(settings));
         } catch (SQLException e) {
             risks.notChecked(RiskKind.UNFORCED_COMMITS, "its settings could not be read: " + Connecting.describe(e));
         }
     }
 
-    /** Whether the database had a foreign table when it was {@linkplain #examineForUndo examined}, or may have had one. */
-    boolean hasForeignTables() {
-        return hasForeignTables;
+    /** Throws if a risk has appeared since the start that is refused. */
+    void beforeBranch() throws SQLException {
+        servers.beforeBranch();
     }
 
-    /** Reports unforced commits, and returns whether there is a pooler. If the server does not answer, the pool's first connection reports that. */
+    /**
+     * Reports the server's risks, and returns whether there is a pooler. If the server does not answer, the pool's first
+     * connection reports that.
+     */
     boolean examineForUndo() {
         try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             connection.setNetworkTimeout(null, millis(settings.verifyTimeout()));
             if (Pooler.detect(connection)) {
                 timelines.foundPooler();
             }
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("select 1 from pg_catalog.pg_foreign_table limit 1")) {
-                hasForeignTables = row.next();
+            seesForeignWrites = ForeignWrites.areVisible(connection);
+            if (!seesForeignWrites) {
+                new DatabaseRisks(settings)
+                        .notChecked(
+                                RiskKind.UNCAPTURED_ROUTINE,
+                                "writes to foreign tables are found only if this user has " + ForeignWrites.PRIVILEGES);
             }
         } catch (SQLException e) {
             LOG.debug(
@@ -155,7 +168,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                     .notChecked(RiskKind.UNFORCED_COMMITS, "its settings could not be read: " + Connecting.describe(e));
             return isBehindPooler();
         }
-        checkDurability();
+        checkServers();
         return isBehindPooler();
     }
 
@@ -236,7 +249,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
      */
     PostgresSession session(Connection connection, BranchContext context, String localSettings) throws SQLException {
         if (!isBehindPooler()) {
-            return new PostgresSession(connection, settings.answerTimeout(), null, voteQueries);
+            return new PostgresSession(connection, settings.answerTimeout(), null, voteQueries, seesForeignWrites);
         }
         connection.unwrap(PGConnection.class).setPrepareThreshold(0); // the URL may say otherwise
         String level = isolation;
@@ -245,7 +258,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                 + localSettings
                 + (timeouts == null ? "" : timeouts.forTransaction(context.millisLeft()));
         return new PostgresSession(
-                connection, settings.answerTimeout(), new Pooler.Start(timelines.runOf(connection), all), voteQueries);
+                connection,
+                settings.answerTimeout(),
+                new Pooler.Start(timelines.runOf(connection), all),
+                voteQueries,
+                seesForeignWrites);
     }
 
     @Override
@@ -261,6 +278,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
         try {
+            beforeBranch();
             boolean captured = timelines.isWorkKept(connection.connection(), millis(settings.answerTimeout()));
             PostgresSession session = session(connection.connection(), context, "");
             PostgresWork work = new PostgresWork(session);
@@ -326,6 +344,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         }
         connection.setAutoCommit(true);
         decisions.detectStandbys(connection);
+        seesForeignWrites = ForeignWrites.areVisible(connection);
         connection.setAutoCommit(false); // as the pool's connections are
         return incarnation;
     }
@@ -392,6 +411,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
 
     @Override
     public void close() {
+        servers.close();
         decisions.close();
         lockWaits.close();
     }

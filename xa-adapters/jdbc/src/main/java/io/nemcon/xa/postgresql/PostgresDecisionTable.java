@@ -5,6 +5,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -52,24 +53,31 @@ public final class PostgresDecisionTable extends DecisionTable {
     /** Whether the group takes transaction ids of this database. */
     private final BooleanSupplier reportsIds;
 
+    /** Whether the URL lists several servers. */
+    private final boolean listsServers;
+
     /** Creates one for a database that the PostgreSQL adapter is connected to. */
     public PostgresDecisionTable() {
-        this(true, () -> true);
+        this(true, () -> true, false);
     }
 
-    PostgresDecisionTable(UnknownIdentity unknown) {
-        this(true, () -> !unknown.isFound());
+    PostgresDecisionTable(UnknownIdentity unknown, AdapterSettings settings) {
+        this(
+                true,
+                () -> !unknown.isFound(),
+                PostgresServerList.split(settings.url()).size() > 1);
     }
 
-    private PostgresDecisionTable(boolean byAdapter, BooleanSupplier reportsIds) {
+    private PostgresDecisionTable(boolean byAdapter, BooleanSupplier reportsIds, boolean listsServers) {
         super(TABLE);
+        this.listsServers = listsServers;
         this.reportsIds = reportsIds;
         this.byAdapter = byAdapter;
     }
 
     /** Returns one for a database that is reached with plain JDBC, over any driver. */
     public static PostgresDecisionTable overPlainJdbc() {
-        return new PostgresDecisionTable(false, () -> false);
+        return new PostgresDecisionTable(false, () -> false, false);
     }
 
     /**
@@ -107,7 +115,7 @@ public final class PostgresDecisionTable extends DecisionTable {
 
     @Override
     protected ServerState queryServerState(Connection connection) throws SQLException {
-        return PostgresServerState.of(connection, byAdapter);
+        return PostgresServerState.of(connection, byAdapter, listsServers);
     }
 
     /** PostgreSQL never shows uncommitted rows, and a session's setting would reach other clients of a pooler. */

@@ -7,6 +7,7 @@ import io.nemcon.xa.decision.DecisionCheck;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
+import io.nemcon.xa.internal.WritableServers;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -97,23 +98,25 @@ final class PostgresFacts {
             facts.findings.add(new PostgresRights(server).finding());
             String user =
                     '"' + String.valueOf(server.text("select session_user")).replace("\"", "\"\"") + '"';
-            facts.findings.add(DecisionCheck.checkTableAccess(new PostgresDecisionTable(), server.connection(), user));
+            PostgresDecisionTable table = new PostgresDecisionTable(new UnknownIdentity(settings), settings);
+            facts.findings.add(DecisionCheck.checkTableAccess(table, server.connection(), user));
             boolean mustDecide = settings.mode() == Mode.LOCAL
                     || settings.mode() == Mode.TWO_PHASE && "0".equals(server.text("show " + PREPARED));
-            facts.findings.add(
-                    DecisionCheck.checkLastResourceUse(new PostgresDecisionTable(), server.connection(), mustDecide));
+            facts.findings.add(DecisionCheck.checkLastResourceUse(table, server.connection(), mustDecide));
         }
         facts.standby(forOthers);
         facts.durability();
+        facts.findings.addAll(WritableServers.check(settings));
         return new Facts("PostgreSQL " + server.text("show server_version"), driver, true, facts.findings);
     }
 
-    /** Checks only whether commits are forced to disk, for undo mode. */
-    static List<Finding> ofDurability(AdapterSettings settings) throws SQLException {
+    /** Checks only for the risks that an operator or a failover can bring about at any time. */
+    static List<Finding> ofChangingRisks(AdapterSettings settings) throws SQLException {
         try (PostgresInspection server =
                 PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
             PostgresFacts facts = new PostgresFacts(server);
             facts.durability();
+            facts.findings.addAll(WritableServers.check(settings));
             return facts.findings;
         }
     }

@@ -44,7 +44,7 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
         this.settings = settings;
         this.reports = new LeftReports(settings.url());
         this.decisions = new AgentsDecisions(
-                new PostgresDecisionTable(unknownIdentity), this::withConnection, settings.verifyTimeout());
+                new PostgresDecisionTable(unknownIdentity, settings), this::withConnection, settings.verifyTimeout());
     }
 
     @Override

@@ -32,6 +32,8 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
 
     private boolean hasPreparedView;
 
+    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
+
     @Override
     public boolean accepts(Connection connection) throws SQLException {
         return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
@@ -88,5 +90,16 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
     @Override
     public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
         return PostgresLedgerSigns.findOther(connection, own);
+    }
+
+    @Override
+    public String showLedger(Connection connection, GroupId own) throws SQLException {
+        boolean mayBePooled = true; // Plain JDBC does not show a pooler.
+        return ledgerSigns.signOfOther(connection, mayBePooled, own);
+    }
+
+    @Override
+    public String whyLedgersMissEachOther() {
+        return ledgerSigns.obstacle();
     }
 }

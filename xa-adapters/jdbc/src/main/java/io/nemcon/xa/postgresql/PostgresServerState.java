@@ -40,8 +40,11 @@ final class PostgresServerState {
 
     private PostgresServerState() {}
 
-    /** @param byAdapter whether the connection is the PostgreSQL adapter's, and so of a driver that shows a pooler */
-    static ServerState of(Connection connection, boolean byAdapter) throws SQLException {
+    /**
+     * @param byAdapter whether the connection is the PostgreSQL adapter's, and so of a driver that shows a pooler
+     * @param listed whether the URL lists further servers
+     */
+    static ServerState of(Connection connection, boolean byAdapter, boolean listed) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(QUESTION)) {
             row.next();
@@ -51,26 +54,28 @@ final class PostgresServerState {
                     Objects.toString(row.getString("timeline"), ""),
                     row.getBoolean("synchronous"),
                     Objects.toString(row.getString("decisions"), ""),
-                    unsuitable(row, redo, byAdapter && isPooled(connection, row.getInt("pid"))),
-                    weakness(row, redo),
-                    riskOf(row, redo));
+                    unsuitable(row, redo, listed, byAdapter && isPooled(connection, row.getInt("pid"))),
+                    weakness(row, redo, listed),
+                    riskOf(row, redo, listed));
         } catch (SQLException e) {
             String state = String.valueOf(e.getSQLState());
             if (!state.matches(PostgresErrors.UNAVAILABLE)) {
                 throw e;
             }
             // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol
-            return new ServerState("", "", false, "", "the server's replication status can't be read", "");
+            return new ServerState("", "", false, "", ServerState.REASON_UNREADABLE, "");
         }
     }
 
-    private static String unsuitable(ResultSet row, boolean redo, boolean pooled) throws SQLException {
+    private static String unsuitable(ResultSet row, boolean redo, boolean listed, boolean pooled) throws SQLException {
         if (row.getBoolean("synchronous")) {
             return "it has a synchronous standby (synchronous_standby_names)";
         } else if (row.getBoolean("streamed")) {
             return ServerState.REASON_HAS_STANDBY;
         } else if (row.getString("replicator") != null) {
             return ServerState.REASON_MAY_HAVE_STANDBY + ": role " + row.getString("replicator") + " may replicate it";
+        } else if (listed) {
+            return ServerState.REASON_MAY_HAVE_STANDBY + ": its URL lists several servers";
         } else if (row.getBoolean("archived")) {
             return "it archives its log (archive_mode), and a recovery from the archive could lose decisions";
         } else if (!row.getBoolean("forced")) {
@@ -81,9 +86,9 @@ final class PostgresServerState {
         return redo ? "it has a redo log, whose replay does not restore commit decisions" : "";
     }
 
-    private static String weakness(ResultSet row, boolean redo) throws SQLException {
+    private static String weakness(ResultSet row, boolean redo, boolean listed) throws SQLException {
         List<String> sentences = new ArrayList<>();
-        if (hasAsynchronousCopy(row)) {
+        if (hasAsynchronousCopy(row, listed)) {
             sentences.add(
                     "A failover to an asynchronous standby, or a recovery from the archive, loses the last decisions,"
                             + " and an operator has to resolve those transactions.");
@@ -99,16 +104,18 @@ final class PostgresServerState {
         return String.join(" ", sentences);
     }
 
-    private static @Nullable RiskKind riskOf(ResultSet row, boolean redo) throws SQLException {
-        if (redo || hasAsynchronousCopy(row)) {
+    private static @Nullable RiskKind riskOf(ResultSet row, boolean redo, boolean listed) throws SQLException {
+        if (redo || hasAsynchronousCopy(row, listed)) {
             return RiskKind.UNSAFE_LAST_RESOURCE;
         }
         return row.getBoolean("forced") ? null : RiskKind.UNFORCED_COMMITS;
     }
 
-    private static boolean hasAsynchronousCopy(ResultSet row) throws SQLException {
-        boolean copied =
-                row.getBoolean("streamed") || row.getString("replicator") != null || row.getBoolean("archived");
+    private static boolean hasAsynchronousCopy(ResultSet row, boolean listed) throws SQLException {
+        boolean copied = listed
+                || row.getBoolean("streamed")
+                || row.getString("replicator") != null
+                || row.getBoolean("archived");
         return copied && !row.getBoolean("synchronous");
     }
 

@@ -32,6 +32,8 @@ final class PostgresSession implements Decisions.Work {
     /** SQL expression that returns the transaction id. */
     static final String XID = "pg_catalog.pg_current_xact_id()";
 
+    private static final String XID_IF_ASSIGNED = "pg_catalog.pg_current_xact_id_if_assigned()";
+
     /**
      * The statement that decides, for each of the few forms of the insert. Made once: the driver finds its statement by
      * the hash of the text, which a string remembers.
@@ -41,6 +43,7 @@ final class PostgresSession implements Decisions.Work {
     private final BaseConnection connection;
     private final Pooler.@Nullable Start pooled;
     private final VoteQueryCache voteQueries;
+    private final boolean seesForeignWrites;
     private volatile Backend backend;
     private final int answerTimeoutMs;
     private final PreferQueryMode modeOfWork;
@@ -53,14 +56,22 @@ final class PostgresSession implements Decisions.Work {
     /** Whether the application has the driver's connection. */
     private volatile boolean unwrapped;
 
-    /** @param pooled null for a direct connection, whose transaction begins with its first statement */
+    /**
+     * @param pooled null for a direct connection, whose transaction begins with its first statement
+     * @param seesForeignWrites see {@link ForeignWrites#areVisible}
+     */
     PostgresSession(
-            Connection borrowed, Duration answerTimeout, Pooler.@Nullable Start pooled, VoteQueryCache voteQueries)
+            Connection borrowed,
+            Duration answerTimeout,
+            Pooler.@Nullable Start pooled,
+            VoteQueryCache voteQueries,
+            boolean seesForeignWrites)
             throws SQLException {
         long sinceNanos = System.nanoTime();
         this.connection = borrowed.unwrap(BaseConnection.class);
         this.pooled = pooled;
         this.voteQueries = voteQueries;
+        this.seesForeignWrites = seesForeignWrites;
         this.backend = new Backend(connection.getBackendPID(), sinceNanos);
         this.answerTimeoutMs = (int) Math.min(answerTimeout.toMillis(), Integer.MAX_VALUE);
         this.modeOfWork = connection.getPreferQueryMode();
@@ -255,10 +266,19 @@ final class PostgresSession implements Decisions.Work {
         return state != null && !state.equals("R");
     }
 
-    /** The transaction id; null if the transaction has written nothing so far. */
+    /** The transaction id; null if the transaction has written nothing so far, not even to a foreign table. */
     @Nullable
     String xidIfAssigned() throws SQLException {
-        return ask("select pg_catalog.pg_current_xact_id_if_assigned()");
+        if (!seesForeignWrites) {
+            return ask("select " + XID_IF_ASSIGNED);
+        }
+        String xid = ask("select coalesce(" + XID_IF_ASSIGNED + "::pg_catalog.text, case when "
+                + ForeignWrites.ARE_POSSIBLE + " then '' end)");
+        return "".equals(xid) ? ask("select " + XID + " where exists (select" + ForeignWrites.FROM_TABLES + ")") : xid;
+    }
+
+    boolean seesForeignWrites() {
+        return seesForeignWrites;
     }
 
     /**

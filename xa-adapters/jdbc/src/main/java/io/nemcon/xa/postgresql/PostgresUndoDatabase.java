@@ -110,6 +110,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             settler.awaitPendingCommits(); // The branch may keep its first snapshot.
         }
         try {
+            plain.beforeBranch();
             LastResourceDecision decision = plain.decisions().newDecision(id.gtrid());
             boolean captured = !firstDecides || !mayDecideUncaptured(id, decision, connection.connection());
             if (!plain.isBehindPooler()) {
@@ -142,15 +143,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
             UndoCommands commands = new UndoCommands(
                     id,
                     settings,
-                    new PostgresUndoSession(
-                            session,
-                            connection.connection(),
-                            work,
-                            log,
-                            decision,
-                            reports,
-                            othersMax,
-                            plain.hasForeignTables()),
+                    new PostgresUndoSession(session, connection.connection(), work, log, decision, reports, othersMax),
                     log,
                     settler);
             return plain.withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));

@@ -56,11 +56,10 @@ final class PostgresUndoSession implements UndoSession {
             PostgresUndoLog log,
             LastResourceDecision decision,
             LeftReports reports,
-            int othersMax,
-            boolean hasForeignTables)
+            int othersMax)
             throws SQLException {
         this.session = session;
-        this.votes = new PostgresUndoVotes(session, connection, othersMax > 0, hasForeignTables);
+        this.votes = new PostgresUndoVotes(session, connection, othersMax > 0);
         this.work = work;
         this.log = log;
         this.decision = decision;

@@ -29,27 +29,22 @@ final class PostgresUndoVotes {
             + " and l.mode <> 'AccessShareLock' and c.relpersistence is distinct from 't'))";
 
     /**
-     * Never true. Names a foreign table that the transaction has written to as an unguarded one, for which the vote is
-     * refused. The vote's commit would make that write final.
+     * Whether the transaction has written to a foreign table. It names that as an unguarded table, for which the vote is
+     * refused, because the vote's commit would make the write final.
      */
-    private static final String NOTES_FOREIGN_WRITE =
-            "(select pg_catalog.count(pg_catalog.set_config('nemcon.left_out',"
-                    + " f.ftrelid::pg_catalog.regclass::pg_catalog.text, true)) from pg_catalog.pg_locks l join"
-                    + " pg_catalog.pg_foreign_table f on f.ftrelid = l.relation where l.pid = pg_catalog.pg_backend_pid()"
-                    + " and l.mode = 'RowExclusiveLock') < 0";
+    private static final String NOTES_FOREIGN_WRITE = "case when " + ForeignWrites.ARE_POSSIBLE
+            + " then (select pg_catalog.count(pg_catalog.set_config('nemcon.left_out', o.identity, true))"
+            + ForeignWrites.FROM_TABLES + ") > 0 end";
 
     private final PostgresSession session;
     private final Connection connection;
     private final boolean piggybacks;
-    private final boolean hasForeignTables;
 
     /** @param piggybacks whether the undo log can commit other branches together with a vote */
-    PostgresUndoVotes(PostgresSession session, Connection borrowed, boolean piggybacks, boolean hasForeignTables)
-            throws SQLException {
+    PostgresUndoVotes(PostgresSession session, Connection borrowed, boolean piggybacks) throws SQLException {
         this.session = session;
         this.connection = borrowed.unwrap(BaseConnection.class);
         this.piggybacks = piggybacks;
-        this.hasForeignTables = hasForeignTables;
     }
 
     /**
@@ -58,11 +53,13 @@ final class PostgresUndoVotes {
      * @param mayBeReadOnly whether the more expensive check for writes is worth its cost
      */
     Voted vote(BranchId branch, boolean decided, List<BranchId> others, boolean mayBeReadOnly) throws SQLException {
+        String isReadOnly = "pg_catalog.current_setting('transaction_read_only') = 'on' and ("
+                + (mayBeReadOnly ? HAS_NO_WRITE_LOCK : HAS_NO_ID) + ")";
+        if (session.seesForeignWrites() && !decided) {
+            isReadOnly = "case when " + NOTES_FOREIGN_WRITE + " then false else " + isReadOnly + " end";
+        }
         String query =
-                "select case " + (hasForeignTables && !decided ? "when " + NOTES_FOREIGN_WRITE + " then null " : "")
-                        + "when pg_catalog.current_setting('transaction_read_only') = 'on' and ("
-                        + (mayBeReadOnly ? HAS_NO_WRITE_LOCK : HAS_NO_ID) + ") then '0' else " + call() + " end, "
-                        + SynchronousCommit.FORCED;
+                "select case when " + isReadOnly + " then '0' else " + call() + " end, " + SynchronousCommit.FORCED;
         Voted answer = send(query, null, branch, decided, others);
         return answer.number() != 0 || decided ? answer : voteInNewTransaction(branch, others);
     }

@@ -68,8 +68,9 @@ public interface RecoveryDialect {
         return "";
     }
 
-    /** Shows this embedded ledger to others while the connection is open, and describes another one that does so. */
-    default String showLedger(Connection connection, GroupId own) throws SQLException {
-        return "";
-    }
+    /** Shows this embedded ledger to others, at least while the connection is open, and describes another one that does so. */
+    String showLedger(Connection connection, GroupId own) throws SQLException;
+
+    /** Says what has kept {@link #showLedger} from leaving a sign; empty if nothing has. */
+    String whyLedgersMissEachOther();
 }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo;
 
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
@@ -67,9 +68,19 @@ public final class UndoExaminee implements Examinee {
     private List<Finding> checkInstallation() {
         try {
             String damage = withNewConnection(undoLog::describeDamage);
-            return damage.isEmpty()
-                    ? List.of(Finding.ok(UNDO_LOG_CHECK_NAME, "unchanged since it was" + " installed"))
-                    : diagnoseDamage(damage);
+            if (!damage.isEmpty()) {
+                return diagnoseDamage(damage);
+            }
+            List<String> missing = withNewConnection(undoLog::missingSafeguards);
+            return List.of(
+                    missing.isEmpty()
+                            ? Finding.ok(UNDO_LOG_CHECK_NAME, "unchanged since it was installed")
+                            : Finding.risk(
+                                    RiskKind.OUTDATED_TABLES,
+                                    UNDO_LOG_CHECK_NAME,
+                                    String.join(". Also, ", missing),
+                                    UndoCommandLine.addressed(UndoCommandLine.INSTALL, settings.url()) + " --grant-to "
+                                            + settings.userInWords()));
         } catch (SQLException e) {
             return List.of(
                     Finding.problem(UNDO_LOG_CHECK_NAME, "could not be checked: " + undoLog.errorMessage(e), ""));

@@ -182,6 +182,11 @@ public interface UndoLog {
         return "";
     }
 
+    /** Describes each safeguard that the installation lacks, because an earlier release has made it. */
+    default List<String> missingSafeguards(Connection connection) throws SQLException {
+        return List.of();
+    }
+
     /** See {@link io.nemcon.agent.RecoverableResource#whyLedgersMissEachOther}. */
     default String whyLedgersMissEachOther() {
         return "";

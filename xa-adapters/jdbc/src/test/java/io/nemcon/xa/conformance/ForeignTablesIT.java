@@ -55,9 +55,31 @@ class ForeignTablesIT {
                 "create server remote foreign data wrapper postgres_fdw options (host '127.0.0.1', port '"
                         + TestPostgres.port() + "', dbname 'remote')",
                 "create user mapping for public server remote options (user 'postgres', password_required 'false')",
+                "grant usage on schema abroad to public");
+        createForeignTable();
+        openApplication(folder);
+    }
+
+    private void createForeignTable() throws SQLException {
+        TestPostgres.executeAsSuperuser(
+                database.url(),
                 "create foreign table abroad.history (id int) server remote options (schema_name 'public')",
-                "grant usage on schema abroad to public",
                 "grant all on abroad.history to public");
+    }
+
+    private void restartWithoutForeignTables(Path folder) throws SQLException {
+        closeApplication();
+        TestPostgres.executeAsSuperuser(database.url(), "drop foreign table abroad.history");
+        openApplication(folder);
+    }
+
+    private void closeApplication() {
+        stock.close();
+        shop.close();
+        nemcon.close();
+    }
+
+    private void openApplication(Path folder) throws SQLException {
         nemcon = Nemcon.open(NemconConfig.embedded(folder.resolve("ledger")));
         shop = combination
                 .createLogin(database)
@@ -75,9 +97,7 @@ class ForeignTablesIT {
     @AfterEach
     void stop() throws SQLException {
         if (stock != null) {
-            stock.close();
-            shop.close();
-            nemcon.close();
+            closeApplication();
         }
         TestPostgres.executeAsSuperuser(database.url(), "drop schema if exists abroad cascade");
         database.reset();
@@ -122,6 +142,44 @@ class ForeignTablesIT {
         PlainSql.execute(stock, "insert into item values (1), (1)");
         PlainSql.execute(shop, "set local role none"); // A branch that has changed its role is not the last resource.
         PlainSql.execute(shop, FOREIGN_WRITE);
+
+        assertThat(catchThrowable(nemcon.userTransaction()::commit)).isInstanceOf(RollbackException.class);
+        assertThat(rows("history")).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read committed", "repeatable read"})
+    void aFirstForeignTableThatIsNewerThanTheTransactionIsNoException(String isolation, @TempDir Path folder)
+            throws Exception {
+        restartWithoutForeignTables(folder);
+        nemcon.userTransaction().begin();
+        PlainSql.execute(stock, "insert into item values (1), (1)");
+        PlainSql.execute(shop, "set transaction isolation level " + isolation, "set local role none", "select 1");
+        createForeignTable();
+        PlainSql.execute(shop, FOREIGN_WRITE);
+
+        assertThat(catchThrowable(nemcon.userTransaction()::commit)).isInstanceOf(RollbackException.class);
+        assertThat(rows("history")).isEqualTo("0");
+    }
+
+    @Test
+    void aBranchThatBecomesReadOnlyAfterTheWriteDoesNotCommitIt() throws Exception {
+        nemcon.userTransaction().begin();
+        PlainSql.execute(stock, "insert into item values (1), (1)");
+        PlainSql.execute(shop, FOREIGN_WRITE, "set transaction read only");
+
+        assertThat(catchThrowable(nemcon.userTransaction()::commit)).isInstanceOf(RollbackException.class);
+        assertThat(rows("history")).isEqualTo("0");
+    }
+
+    @Test
+    void aWriteInAFunctionIsNotCommittedAsIfItWereARead() throws Exception {
+        TestPostgres.executeAsSuperuser(
+                database.url(),
+                "create function abroad.note() returns int language sql as '" + FOREIGN_WRITE + "; select 1'");
+        nemcon.userTransaction().begin();
+        PlainSql.execute(stock, "insert into item values (1), (1)");
+        assertThat(PlainSql.number(shop, "select abroad.note()")).isOne();
 
         assertThat(catchThrowable(nemcon.userTransaction()::commit)).isInstanceOf(RollbackException.class);
         assertThat(rows("history")).isEqualTo("0");

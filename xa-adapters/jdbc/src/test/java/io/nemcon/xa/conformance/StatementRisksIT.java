@@ -4,93 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nemcon.client.Nemcon;
-import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
-import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMySql;
 import jakarta.transaction.RollbackException;
-import jakarta.transaction.TransactionManager;
-import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Statements whose work a rollback does not undo in MySQL and MariaDB. */
 @ParameterizedClass
 @EnumSource(value = DatabaseAndMode.class, mode = EnumSource.Mode.MATCH_ALL, names = "(MYSQL|MARIADB)_.*")
-class StatementRisksIT {
+class StatementRisksIT extends StatementRisksFixture {
 
-    private static final Set<RiskKind> TESTED = Set.of(
-            RiskKind.NON_TRANSACTIONAL_TABLE,
-            RiskKind.IMPLICIT_COMMIT,
-            RiskKind.UNCHECKED_ERROR,
-            RiskKind.LOCK_RELEASED_EARLY);
-
-    private static final String WRITE = "insert into item values (1)";
-    private static final String WRITE_HISTORY = "insert into history values (1)";
     private static final String DYNAMIC_WRITE =
             "create procedure logs(id int) begin set @sql = concat('insert into history values (', id, ')');"
                     + " prepare s from @sql; execute s; end";
-
-    @Parameter
-    private DatabaseAndMode combination;
-
-    private ConformanceDatabase database;
-    private Nemcon nemcon;
-    private TransactionManager transactions;
-    private NemconDataSource source;
-
-    @BeforeEach
-    void createTables(@TempDir Path folder) throws SQLException {
-        database = combination.newDatabase(folder);
-        database.reset();
-        administer("create table item (id int primary key)");
-        database.installModeSchema();
-    }
-
-    private void start(RiskPolicy policy) throws SQLException {
-        List<String> others = Arrays.stream(RiskKind.values())
-                .filter(kind -> !TESTED.contains(kind))
-                .map(RiskKind::id)
-                .toList();
-        nemcon = Nemcon.open(NemconConfig.inMemory().risks(policy).acceptedRisks(others));
-        transactions = nemcon.transactionManager();
-        source = combination
-                .createLogin(database)
-                .configure(NemconDataSource.builder(nemcon, "shop"))
-                .onlyResource(combination.mode() == Mode.LOCAL)
-                .maximumPoolSize(2)
-                .examine(false)
-                .build();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        if (source != null) {
-            if (transactions.getTransaction() != null) {
-                transactions.rollback();
-            }
-            source.close();
-            nemcon.close();
-        }
-        database.reset();
-    }
 
     @Test
     void aWriteToATableWithoutTransactionsIsRefusedUntilItIsConverted() throws Exception {
@@ -323,29 +259,6 @@ class StatementRisksIT {
         assertThat(notChecked()).containsExactly("implicit-commit:shop:nests");
     }
 
-    private void assertEachIsRefused(String... statements) throws Exception {
-        for (String sql : statements) {
-            transactions.begin();
-            assertThatThrownBy(() -> execute(sql), sql).as(sql).hasCauseInstanceOf(RiskRefusedException.class);
-            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
-        }
-    }
-
-    private List<String> notChecked() {
-        return nemcon.risks().list().stream()
-                .filter(risk -> risk.status() == Risk.Status.NOT_CHECKED)
-                .map(Risk::key)
-                .toList();
-    }
-
-    private void administerServer(String sql) throws SQLException {
-        if (combination.product() == Product.MYSQL) {
-            TestMySql.execute(sql);
-        } else {
-            administer(sql);
-        }
-    }
-
     @Test
     void aHiddenWriteIsRefusedAfterTheServersWarningUntilTheTableIsConverted() throws Exception {
         assumeNoUndo();
@@ -501,34 +414,5 @@ class StatementRisksIT {
 
     private void assumeLocalMode() {
         assumeTrue(combination.mode() == Mode.LOCAL, "the other modes refuse such statements");
-    }
-
-    private List<String> risks() {
-        return nemcon.risks().list().stream()
-                .filter(Risk::needsAttention)
-                .map(Risk::key)
-                .toList();
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private void administer(String sql) throws SQLException {
-        try (Connection connection = database.connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private int rows(String table) throws SQLException {
-        try (Connection connection = database.connect();
-                ResultSet count = connection.createStatement().executeQuery("select count(*) from " + table)) {
-            count.next();
-            return count.getInt(1);
-        }
     }
 }

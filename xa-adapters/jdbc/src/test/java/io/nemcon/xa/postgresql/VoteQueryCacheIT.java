@@ -149,7 +149,7 @@ class VoteQueryCacheIT extends PostgresTest {
 
     private void withdrawAssumingNoPooler(Connection client) throws SQLException {
         client.setAutoCommit(false);
-        PostgresSession session = new PostgresSession(client, Duration.ofMinutes(1), null, cache);
+        PostgresSession session = new PostgresSession(client, Duration.ofMinutes(1), null, cache, true);
         try (Statement statement = client.createStatement()) {
             statement.execute(WITHDRAW_TEN);
         }
