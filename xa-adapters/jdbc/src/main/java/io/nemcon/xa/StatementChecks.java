@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.xa.handle.CatalogChecks;
+import io.nemcon.xa.handle.RecentUpdates;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class StatementChecks {
 
     private final AdapterSettings settings;
+    private final RecentUpdates recentUpdates = new RecentUpdates();
 
     /** Null until a connection has told which database this is. */
     private volatile @Nullable CatalogChecks catalog;
@@ -30,7 +32,7 @@ final class StatementChecks {
         if (branch instanceof TwoPhaseBranch checked) {
             StatementRisks risks = new StatementRisks(
                     RiskRegistry.of(settings.risks()), settings.name().value(), context);
-            checked.checkStatements(risks, checksOf(connection, risks));
+            checked.checkStatements(risks, checksOf(connection, risks), recentUpdates);
         }
     }
 

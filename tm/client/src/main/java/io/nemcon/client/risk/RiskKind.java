@@ -73,6 +73,11 @@ public enum RiskKind {
                     + "part of its work and has then failed, so that the rest is missing.",
             "Check the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
                     + "commit through the outbox. If a method is meant to commit by itself, accept the risk for its name."),
+    /** {@code unfinished-transaction} */
+    UNFINISHED_TRANSACTION(
+            "A web request, an `@Async` method or a `@Scheduled` method has begun a transaction and has not ended it, "
+                    + "so that its writes are rolled back although it may have reported success.",
+            "Commit or roll back on every path, best with `@Transactional` or a `TransactionTemplate`."),
     // Work outside the transaction
 
     /** {@code work-on-other-thread} */
@@ -138,6 +143,12 @@ public enum RiskKind {
                     + "was not repeated, so that this part of its work is missing.",
             "Let the exception roll the transaction back. If the write is optional, put it into a `NESTED` "
                     + "transaction or behind a savepoint."),
+    /** {@code lost-update} */
+    LOST_UPDATE(
+            "A transaction has read a table without a lock, and overwrites a row that another transaction has changed "
+                    + "since, so that this change is lost.",
+            "Read with `SELECT ... FOR UPDATE`, use a version column, or compute the value in the `UPDATE`. If the last "
+                    + "write is meant to win, accept the risk for the table."),
     /** {@code uncaptured-routine} */
     UNCAPTURED_ROUTINE(
             "In undo mode a routine, trigger or view can write to tables that have no undo log, so that those "
@@ -309,11 +320,11 @@ public enum RiskKind {
     }
 
     /**
-     * Whether this risk is reported under every policy, and never refused. It shows only when a part of the work has
-     * committed, and to stop later work would leave more such parts.
+     * Whether this risk is reported under every policy, and never refused. It shows only when the work that it
+     * concerns has ended, and to stop later work would not undo that.
      */
     public boolean isOnlyReported() {
-        return this == PARTIAL_COMMIT;
+        return this == PARTIAL_COMMIT || this == UNFINISHED_TRANSACTION;
     }
 
     /** Whether data goes wrong only after a crash, failover or restore. A ledger in memory accepts these risks. */

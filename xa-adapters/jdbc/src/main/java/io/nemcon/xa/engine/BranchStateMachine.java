@@ -382,6 +382,7 @@ public class BranchStateMachine implements Branch {
 
     @Override
     public BranchEnd rollback() {
+        connection.beforeRollback();
         if (end != null) {
             return end;
         }
@@ -402,6 +403,7 @@ public class BranchStateMachine implements Branch {
 
     /** Rolls back over the branch's own connection. If that is not acknowledged, discards it and returns false. */
     private boolean rolledBackHere() {
+        connection.beforeRollback();
         try {
             connection.stopWork();
             transaction.rollback();
@@ -497,6 +499,14 @@ public class BranchStateMachine implements Branch {
 
     private @Nullable SQLException obstacleCause() {
         SQLException failure = failure();
+        if (failure != null && String.valueOf(failure.getSQLState()).startsWith("23")) {
+            // As the commit's own error, it would reach a handler that takes a duplicate key for work that is done.
+            return new SQLException(
+                    "the application has caught this violation of a constraint, but the database has failed the whole"
+                            + " transaction. To go on after it, set a savepoint before the statement",
+                    "25000",
+                    failure);
+        }
         return failure == null && end == null && connection.isUsable() && connection.isIdle()
                 ? connection.sessionLoss()
                 : failure;

@@ -61,11 +61,6 @@ interface DelegatedStatement extends Statement {
     }
 
     @Override
-    default int getUpdateCount() throws SQLException {
-        return delegate().getUpdateCount();
-    }
-
-    @Override
     default void setFetchDirection(int value) throws SQLException {
         delegate().setFetchDirection(value);
     }
@@ -96,11 +91,6 @@ interface DelegatedStatement extends Statement {
     }
 
     @Override
-    default void clearBatch() throws SQLException {
-        delegate().clearBatch();
-    }
-
-    @Override
     default int getResultSetHoldability() throws SQLException {
         return delegate().getResultSetHoldability();
     }
@@ -123,11 +113,6 @@ interface DelegatedStatement extends Statement {
     @Override
     default boolean isCloseOnCompletion() throws SQLException {
         return delegate().isCloseOnCompletion();
-    }
-
-    @Override
-    default long getLargeUpdateCount() throws SQLException {
-        return delegate().getLargeUpdateCount();
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.handle.LostUpdates.Write;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,8 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     /** What the application knows this statement as: itself, or the proxy that makes it callable. */
     private Statement visible = this;
+
+    final StatementRows rows = new StatementRows();
 
     EnlistedStatement(EnlistedConnection handle, S target, SqlText prepared) {
         super(handle, target);
@@ -73,6 +77,20 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
     }
 
     @Override
+    public int getUpdateCount() throws SQLException {
+        int count = delegate().getUpdateCount();
+        rows.onUpdateCount(handle.gate(), count);
+        return count;
+    }
+
+    @Override
+    public long getLargeUpdateCount() throws SQLException {
+        long count = delegate().getLargeUpdateCount();
+        rows.onUpdateCount(handle.gate(), count);
+        return count;
+    }
+
+    @Override
     public boolean getMoreResults() throws SQLException {
         handle.requireUsable();
         return handle.gate().nextResult(target::getMoreResults);
@@ -90,6 +108,13 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
         handle.gate().beforeChange(added); // Only one of the batch's texts is kept until it runs.
         kept = kept.mayEnd() ? kept : added;
         target.addBatch(sql);
+        rows.addBatch(handle.gate(), RowAccess.of(sql));
+    }
+
+    @Override
+    public void clearBatch() throws SQLException {
+        delegate().clearBatch();
+        rows.takeBatch();
     }
 
     @Override
@@ -159,12 +184,18 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @Override
     public int[] executeBatch() throws SQLException {
-        return run(kept.thatWrites(), target::executeBatch);
+        List<@Nullable Write> batch = rows.takeBatch();
+        int[] counts = runInGate(kept.thatWrites(), target::executeBatch);
+        StatementRows.afterBatch(handle.gate(), batch, at -> at < counts.length ? counts[at] : 0);
+        return counts;
     }
 
     @Override
     public long[] executeLargeBatch() throws SQLException {
-        return run(kept.thatWrites(), target::executeLargeBatch);
+        List<@Nullable Write> batch = rows.takeBatch();
+        long[] counts = runInGate(kept.thatWrites(), target::executeLargeBatch);
+        StatementRows.afterBatch(handle.gate(), batch, at -> at < counts.length ? counts[at] : 0);
+        return counts;
     }
 
     private SqlText allowed(String sql) throws SQLException {
@@ -173,18 +204,31 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
         return SqlText.of(sql);
     }
 
-    @SuppressWarnings("unchecked") // the gate returns what the call does
+    /** What the text means for lost updates. */
+    RowAccess accessOf(SqlText text) {
+        return RowAccess.of(text.sql());
+    }
+
     final <R> R run(SqlText text, Call<R> call) throws SQLException {
+        R result = runInGate(text, call);
+        rows.afterStatement(handle.gate(), text, accessOf(text), result);
+        return result;
+    }
+
+    @SuppressWarnings("unchecked") // the gate returns what the call does
+    private <R> R runInGate(SqlText text, Call<R> call) throws SQLException {
         handle.requireUsable();
         return (R) Objects.requireNonNull(handle.gate().execute(target, text, call::run));
     }
 
     final @Nullable ResultSet query(SqlText text, WorkGate.Work query) throws SQLException {
         handle.requireUsable();
-        return wrap((ResultSet) handle.gate().execute(target, text, query));
+        ResultSet result = (ResultSet) handle.gate().execute(target, text, query);
+        rows.afterStatement(handle.gate(), text, accessOf(text), result);
+        return wrap(result);
     }
 
-    private @Nullable ResultSet wrap(@Nullable ResultSet rows) {
-        return rows == null ? null : new EnlistedResultSet(handle, visible, rows);
+    private @Nullable ResultSet wrap(@Nullable ResultSet result) {
+        return result == null ? null : new EnlistedResultSet(handle, visible, result);
     }
 }

@@ -80,7 +80,8 @@ final class FailedWrites {
         List<Failure> failures = open;
         return failures.isEmpty()
                 ? null
-                : "A transaction commits although a write has failed with SQLSTATE "
+                : "The application has gone on after "
+                        + SqlText.of(failures.get(0).sql()).beginning() + " failed with SQLSTATE "
                         + failures.get(0).state() + " and the error code "
                         + failures.get(0).code();
     }

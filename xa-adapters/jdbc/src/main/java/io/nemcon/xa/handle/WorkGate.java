@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -84,10 +85,11 @@ public final class WorkGate {
     /** An isolation level that the branch is known to have at least. */
     private volatile int verifiedIsolation = BranchSettings.DEFAULT_ISOLATION;
 
-    /** This and the next one are set before another thread knows the branch. */
+    /** This and the next two are set before another thread knows the branch. */
     private @Nullable StatementRisks risks;
 
     private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
+    private @Nullable LostUpdates lostUpdates;
 
     private final AtomicInteger changes = new AtomicInteger();
     private final FailedWrites failedWrites = new FailedWrites();
@@ -119,9 +121,23 @@ public final class WorkGate {
     }
 
     /** Has the statements checked for risks. Call it before {@link #newHandle}. */
-    public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks) {
+    public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks, RecentUpdates recent) {
         risks = ofBranch;
         catalog = checks;
+        boolean readsUncommitted = context.settings().isolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+        lostUpdates = readsUncommitted ? null : new LostUpdates(recent);
+    }
+
+    /** Null if this branch is not checked for them. */
+    @Nullable
+    LostUpdates lostUpdates() {
+        return lostUpdates;
+    }
+
+    public void beforeRollback() {
+        if (lostUpdates != null) {
+            lostUpdates.beforeRollback();
+        }
     }
 
     /** See {@link CatalogChecks.OfBranch#afterEnd}. */
@@ -151,7 +167,30 @@ public final class WorkGate {
                                 ? null
                                 : "A transaction commits although " + call
                                         + " was refused on a connection that had written")
-                .or(() -> refusalOf(RiskKind.IGNORED_FAILED_WRITE, failedWrites.ignored()));
+                .or(() -> refusalOf(RiskKind.IGNORED_FAILED_WRITE, failedWrites.ignored()))
+                .or(this::checkLostUpdates);
+    }
+
+    /** A transaction that has lost its distributed lock has such a conflict too, but cannot commit. */
+    private Optional<String> checkLostUpdates() {
+        if (lostUpdates == null || risks == null) {
+            return Optional.empty();
+        }
+        for (String table : lostUpdates.tablesWithConflicts()) {
+            Risk risk = context.reliesOnLocks()
+                    ? null
+                    : risks.registry()
+                            .report(
+                                    RiskKind.LOST_UPDATE,
+                                    risks.resource() + ":" + table,
+                                    "Two transactions have updated a row of " + table
+                                            + ", and the second one had read it before the first one committed");
+            if (risk != null && risk.status() == Risk.Status.REFUSED) {
+                return Optional.of(risk.message());
+            }
+        }
+        lostUpdates.beforeCommit();
+        return Optional.empty();
     }
 
     /** @param detail null if the risk does not exist */
@@ -357,17 +396,28 @@ public final class WorkGate {
 
     void rolledBackTo(Savepoint savepoint) {
         failedWrites.onRollbackTo(savepoint);
+        if (lostUpdates != null) {
+            lostUpdates.onRollbackToSavepoint();
+        }
         listener.rolledBackToSavepoint();
     }
 
     void setSchema(String schema) throws SQLException {
+        onSessionChange(schema);
         if (!listener.setSchemaOfTransaction(schema)) {
             place.setSchema(schema);
         }
     }
 
     void setCatalog(String catalog) throws SQLException {
+        onSessionChange(catalog);
         place.setCatalog(catalog);
+    }
+
+    private void onSessionChange(@Nullable String name) {
+        if (lostUpdates != null) {
+            lostUpdates.onSessionChange(Objects.hashCode(name));
+        }
     }
 
     /** Waits until no work is running; returns false if the time is over first. An interrupt does not end the wait. */
@@ -530,7 +580,9 @@ public final class WorkGate {
         } else if (!text.sql().isEmpty()) {
             catalog.beforeQuery(text.sql());
         }
-        if (changes.get() > 0 && !text.sql().isEmpty() && LockUse.of(text.sql()) == LockUse.RELEASES) {
+        if ((changes.get() > 0 || context.hasChanges())
+                && !text.sql().isEmpty()
+                && LockUse.of(text.sql()) == LockUse.RELEASES) {
             onEarlyRelease();
         }
     }
@@ -613,6 +665,9 @@ public final class WorkGate {
     /** Called when the result set has moved, or failed to. */
     void leaveRow() {
         inside.getAndAdd(-ROW);
+        if (lostUpdates != null) {
+            lostUpdates.afterRow();
+        }
     }
 
     /** Called when it failed: a database may roll back at any row. Returns the error for the application. */

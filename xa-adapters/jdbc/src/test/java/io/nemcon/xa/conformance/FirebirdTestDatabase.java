@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.XADataSource;
 import javax.transaction.xa.Xid;
 import org.firebirdsql.ds.FBXADataSource;
@@ -26,7 +27,9 @@ import org.firebirdsql.jdbc.FirebirdConnection;
 /** A Firebird server in a process of its own. */
 final class FirebirdTestDatabase extends VendorTestDatabase {
 
-    private int databasesCreated;
+    /** All instances share the server. */
+    private static final AtomicInteger DATABASES_CREATED = new AtomicInteger();
+
     private Path databaseFile;
 
     /** Keeps the database open: a server that closes and opens it all the time may hang. */
@@ -110,7 +113,7 @@ final class FirebirdTestDatabase extends VendorTestDatabase {
             keepAliveConnection.close();
         }
         try {
-            databaseFile = ServerHolder.SERVER.createDatabase("conformance" + ++databasesCreated);
+            databaseFile = ServerHolder.SERVER.createDatabase("conformance" + DATABASES_CREATED.incrementAndGet());
             keepAliveConnection = connect();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -37,7 +37,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import javax.naming.Context;
+import javax.naming.NameNotFoundException;
 import javax.naming.NamingException;
 import javax.naming.spi.InitialContextFactory;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -229,6 +231,21 @@ class WriteRisksTest {
     }
 
     @Test
+    void aSessionsLockIsReleasedEarlyAfterAWriteToAnotherDatabase() throws Exception {
+        start(RiskPolicy.WARN);
+        execute("create alias pg_advisory_unlock for 'java.lang.Long.signum'");
+        try (HikariDataSource pool = ownPool();
+                NemconDataSource own = borrowingFrom(pool)) {
+            transactions.begin();
+            own.getConnection().createStatement().execute(INSERT);
+            execute("select pg_advisory_unlock(1)");
+            transactions.rollback();
+
+            assertThat(risks()).contains("lock-released-early:shop");
+        }
+    }
+
+    @Test
     void aJobsTimedLockAllowsWritesWithoutATransaction() throws Exception {
         start(RiskPolicy.REFUSE);
         try (TimedLock job = nemcon.locks().tryLockFor("job", Duration.ZERO, Duration.ofMinutes(1))) {
@@ -297,6 +314,7 @@ class WriteRisksTest {
         }
 
         assertThatThrownBy(transactions::commit)
+                .hasMessageContaining("insert into item")
                 .isInstanceOf(RollbackException.class)
                 .hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
         assertThat(rows()).isZero();
@@ -389,6 +407,12 @@ class WriteRisksTest {
                     .filteredOn(risk -> risk.status() == Risk.Status.NOT_CHECKED)
                     .extracting(Risk::key)
                     .contains("connection-outside-transaction:own");
+
+            RiskRegistry.of(nemcon.risks()).withdraw(RiskKind.CONNECTION_OUTSIDE_TRANSACTION, "own");
+            own.getConnection().close();
+            assertThat(nemcon.risks().list())
+                    .as("only the first borrow calls the registry")
+                    .noneMatch(risk -> risk.kind() == RiskKind.CONNECTION_OUTSIDE_TRANSACTION);
         }
     }
 
@@ -431,14 +455,37 @@ class WriteRisksTest {
         assertThat(risks()).containsExactly(RiskKind.FOREIGN_TRANSACTION.id() + ":shop");
     }
 
+    @Test
+    void aContainerIsFoundAlthoughTheFirstWriteCameFromAThreadThatItDoesNotManage() throws Exception {
+        start(RiskPolicy.REFUSE);
+        when(Container.REGISTRY.getTransactionStatus()).thenReturn(Status.STATUS_ACTIVE);
+        System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Container.class.getName());
+        try {
+            FutureTask<Void> write = new FutureTask<>(() -> {
+                execute("delete from item");
+                return null;
+            });
+            new Thread(write, Container.UNMANAGED_THREAD).start();
+            write.get();
+
+            assertRefused(() -> execute(INSERT));
+        } finally {
+            System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
+        }
+    }
+
     /** The naming service of an application server. */
     public static final class Container implements InitialContextFactory {
 
+        static final String UNMANAGED_THREAD = "unmanaged";
         static final TransactionSynchronizationRegistry REGISTRY = mock(TransactionSynchronizationRegistry.class);
 
         @Override
         @SuppressWarnings("BanJNDI") // The context is a mock.
         public Context getInitialContext(Hashtable<?, ?> environment) throws NamingException {
+            if (Thread.currentThread().getName().equals(UNMANAGED_THREAD)) {
+                throw new NameNotFoundException("java:comp");
+            }
             Context names = mock(Context.class);
             when(names.lookup("java:comp/TransactionSynchronizationRegistry")).thenReturn(REGISTRY);
             return names;
