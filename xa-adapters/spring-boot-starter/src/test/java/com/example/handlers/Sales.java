@@ -15,6 +15,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -256,6 +258,80 @@ public final class Sales {
                     log(e);
                 }
             });
+        }
+    }
+
+    /** The methods whose names begin with "commits" are risks. */
+    @Component
+    public static class ByHand {
+        public void commitsAfterCatch(JdbcTemplate db, PlatformTransactionManager manager) {
+            TransactionStatus status = manager.getTransaction(null);
+            try {
+                write(db);
+                write(db);
+            } catch (RuntimeException e) {
+                log(e);
+            }
+            manager.commit(status);
+        }
+
+        public void commitsInFinally(JdbcTemplate db, PlatformTransactionManager manager) {
+            TransactionStatus status = manager.getTransaction(null);
+            try {
+                write(db);
+                write(db);
+            } finally {
+                manager.commit(status);
+            }
+        }
+
+        public void rollsBack(JdbcTemplate db, PlatformTransactionManager manager) {
+            TransactionStatus status = manager.getTransaction(null);
+            try {
+                write(db);
+                write(db);
+                manager.commit(status);
+            } catch (RuntimeException e) {
+                manager.rollback(status);
+            }
+        }
+
+        public void marksForRollback(JdbcTemplate db, PlatformTransactionManager manager) {
+            TransactionStatus status = manager.getTransaction(null);
+            try {
+                write(db);
+                write(db);
+            } catch (RuntimeException e) {
+                status.setRollbackOnly();
+            } finally {
+                manager.commit(status);
+            }
+        }
+
+        public void decidesInFinally(JdbcTemplate db, PlatformTransactionManager manager) {
+            TransactionStatus status = manager.getTransaction(null);
+            boolean done = false;
+            try {
+                write(db);
+                write(db);
+                done = true;
+            } finally {
+                if (done) {
+                    manager.commit(status);
+                } else {
+                    manager.rollback(status);
+                }
+            }
+        }
+
+        public void catchesBeforeItBegins(JdbcTemplate db, PlatformTransactionManager manager) {
+            try {
+                write(db);
+                write(db);
+            } catch (RuntimeException e) {
+                log(e);
+            }
+            manager.commit(manager.getTransaction(null));
         }
     }
 

@@ -164,6 +164,9 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
      */
     private Optional<String> ownPrimary(BeanDefinitionRegistry registry) {
         for (String there : beans.getBeanNamesForType(DataSource.class, true, false)) {
+            if (!registry.containsBeanDefinition(there)) {
+                continue; // It was registered as a finished object.
+            }
             BeanDefinition known = registry.getBeanDefinition(there);
             if (there.equals(OnlyDatabase.BEAN)) {
                 known.setPrimary(true);

@@ -63,6 +63,14 @@ class NamedDatabasesTest {
     }
 
     @Test
+    void aDataSourceThatWasRegisteredAsAnObjectDoesNotPreventTheStart() {
+        application
+                .withInitializer(context -> context.getBeanFactory()
+                        .registerSingleton("reports", new DriverManagerDataSource("jdbc:h2:mem:reports")))
+                .run(context -> assertThat(context).hasNotFailed().hasBean("orders"));
+    }
+
+    @Test
     void propertiesWithoutAnOrderCauseAWarning(CapturedOutput output) {
         application.withPropertyValues(url("stock")).run(context -> assertThat(context)
                 .hasNotFailed());

@@ -30,7 +30,7 @@ class RisksPageTest {
 
     private static final Pattern USE = Pattern.compile("RiskKind\\.([A-Z_]{2,})\\b");
     private static final String ONLY_REPORTED =
-            " **This risk is only reported, also with `refuse`,** because it shows when the first part has committed.";
+            " **This risk is only reported, also with `refuse`,** because it shows when it is too late to refuse.";
     private static final int LINE_LENGTH_MAX = 120;
 
     @Test

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** Finds out how code can end without having marked its transaction rollback-only. */
 final class Exits {
     private static final Set<String> ROLLING_BACK = Set.of("setRollbackOnly", "rollbackToSavepoint", "rollback");
+    private static final Set<String> BEGINNING = Set.of("getTransaction", "begin");
+    private static final Pattern MANAGER = Pattern.compile(
+            "(org\\.springframework\\..*|jakarta\\.transaction\\.)(TransactionManager|UserTransaction)");
     private static final Pattern RETHROWING = Pattern.compile("rethrow.*|sneakyThrow|propagate|wrapAndThrow");
 
     private final ApplicationCode code;
@@ -29,6 +32,27 @@ final class Exits {
     boolean swallows(ControlFlow flow, Handler handler) {
         Predicate<Step> testsFailure = testsFailure(flow, handler);
         return returns(flow, flow.at(handler.target()), step -> testsFailure.test(step) && mayAbort(flow, step));
+    }
+
+    /** Whether the method itself commits after this handler, whatever any condition says. */
+    boolean commitsAfter(ControlFlow flow, Handler handler) {
+        return flow
+                .reachable(
+                        flow.at(handler.target()),
+                        step -> aborts(step)
+                                || step.kind() == Kind.BRANCH
+                                || step.targets().size() > 1
+                                || (step.kind() == Kind.CALL
+                                        && BEGINNING.contains(step.called().name())))
+                .stream()
+                .anyMatch(Exits::commits);
+    }
+
+    /** Whether it is the commit of a transaction that the application has begun by hand. */
+    static boolean commits(Step step) {
+        return step.kind() == Kind.CALL
+                && step.called().name().equals("commit")
+                && MANAGER.matcher(step.called().owner()).matches();
     }
 
     /** Whether the caller tests the result of this call at once, and can then throw or roll back. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
 import org.springframework.transaction.interceptor.RollbackRuleAttribute;
 
@@ -59,10 +60,19 @@ final class SwallowedExceptions {
             attempt(nameOf(visit.method()), unchecked, () -> {
                 addCalled(next.getValue(), visit.rules());
                 if (!visit.isResultChecked()) {
-                    check(next.getValue(), visit.rules(), found);
+                    ControlFlow flow = next.getValue().flow();
+                    check(next.getValue(), visit.rules(), handler -> exits.swallows(flow, handler), found);
                 }
             });
         }
+        code.classes().stream()
+                .filter(type -> !code.isInactive(type.name()))
+                .flatMap(type -> type.methods().stream())
+                .filter(method -> method.flow().steps().stream().anyMatch(Exits::commits))
+                .forEach(method -> attempt(
+                        nameOf(method.method()),
+                        unchecked,
+                        () -> check(method, List.of(), handler -> exits.commitsAfter(method.flow(), handler), found)));
     }
 
     private static void attempt(String subject, BiConsumer<String, String> unchecked, Runnable analysis) {
@@ -97,7 +107,11 @@ final class SwallowedExceptions {
         }
     }
 
-    private void check(Code method, List<RollbackRuleAttribute> rules, BiConsumer<String, String> found) {
+    private void check(
+            Code method,
+            List<RollbackRuleAttribute> rules,
+            Predicate<Handler> leadsToCommit,
+            BiConsumer<String, String> found) {
         ControlFlow flow = method.flow();
         Set<String> blocks = new HashSet<>();
         for (Handler handler : flow.handlers()) {
@@ -107,7 +121,7 @@ final class SwallowedExceptions {
             Class<?> type = code.load(handler.type())
                     .orElseThrow(() -> new IllegalStateException("the class " + handler.type() + " cannot be loaded"));
             if (!isExempt(type, rules)
-                    && exits.swallows(flow, handler)
+                    && leadsToCommit.test(handler)
                     && partialWrites.arePossible(method, handler, Caught.of(type))) {
                 String name = nameOf(method.method());
                 int line = flow.at(handler.target()).line();
@@ -115,8 +129,8 @@ final class SwallowedExceptions {
                         name,
                         "the method " + name + " runs in a transaction and catches " + type.getName()
                                 + (line == 0 ? "" : " in line " + line)
-                                + ", which can come after a part of the try block's writes. It can then return without"
-                                + " rethrowing it or marking the transaction rollback-only");
+                                + ", which can come after a part of the try block's writes. The transaction can then commit, because"
+                                + " nothing rolls it back or marks it rollback-only");
                 return;
             }
         }

@@ -101,13 +101,13 @@ public final class FailedJobs implements SchedulingConfigurer, ApplicationListen
                     && ReactiveAdapterRegistry.getSharedInstance()
                                     .getAdapter(run.getMethod().getReturnType())
                             == null) {
-                commits.begin(run, () -> false);
+                commits.beforeCall(run, () -> false);
             }
         }
 
         @Override
         public void onStop(ScheduledTaskObservationContext run) {
-            commits.end(
+            commits.afterCall(
                     run,
                     ClassUtils.getQualifiedMethodName(run.getMethod(), ClassUtils.getUserClass(run.getTargetClass())),
                     new Ending(run.getError(), 0, false, true));

@@ -35,7 +35,7 @@ public record FailedRequests(PartialCommits commits) implements Filter {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         Object owner = new Object();
-        commits.begin(owner, () -> handledException(request) != null);
+        commits.beforeCall(owner, () -> handledException(request) != null);
         Throwable thrown = null;
         try {
             chain.doFilter(request, response);
@@ -44,7 +44,7 @@ public record FailedRequests(PartialCommits commits) implements Filter {
             thrown = failed instanceof ServletException && failed.getCause() != null ? failed.getCause() : failed;
             throw failed;
         } finally {
-            commits.end(owner, handlerOf(request), endingOf(thrown, response));
+            commits.afterCall(owner, handlerOf(request), endingOf(thrown, response));
         }
     }
 

@@ -34,6 +34,7 @@ public final class PartialCommits {
     private final Callers callers;
     private final CatchBlocks catchBlocks;
     private final IndependentWrites independent;
+    private final UnfinishedTransactions unfinished;
 
     @SuppressWarnings("ThreadLocalUsage") // Each application context has a client of its own.
     private final ThreadLocal<@Nullable Work> ofThread = new ThreadLocal<>();
@@ -46,14 +47,31 @@ public final class PartialCommits {
         this.callers = new Callers(application);
         this.catchBlocks = new CatchBlocks(application);
         this.independent = independent;
+        this.unfinished = new UnfinishedTransactions(nemcon);
         if (application.areKnown()) {
             risks.writes().addInTransaction(this::beforeWriteInTransaction);
             risks.writes().addResults(new Results());
         }
     }
 
+    public UnfinishedTransactions unfinished() {
+        return unfinished;
+    }
+
+    /** Called before a web request, an {@code @Async} method or a job runs. */
+    void beforeCall(Object owner, BooleanSupplier isHandlingFailure) {
+        unfinished.beforeCall(owner);
+        begin(owner, isHandlingFailure);
+    }
+
+    /** @param handler null if it is not known */
+    void afterCall(Object owner, @Nullable String handler, Ending ending) {
+        unfinished.afterCall(owner, handler == null ? "servlet" : handler);
+        end(owner, handler, ending);
+    }
+
     /** Begins the calling thread's work, unless it has some. */
-    void begin(Object owner, BooleanSupplier isHandlingFailure) {
+    private void begin(Object owner, BooleanSupplier isHandlingFailure) {
         if (application.areKnown() && ofThread.get() == null) {
             ofThread.set(new Work(owner, isHandlingFailure, catchBlocks::isInOne));
         }
@@ -66,7 +84,7 @@ public final class PartialCommits {
      * @param ending how the work has ended
      */
     @SuppressWarnings("ReferenceEquality") // The owner is an identity.
-    void end(Object owner, @Nullable String handler, Ending ending) {
+    private void end(Object owner, @Nullable String handler, Ending ending) {
         Work work = ofThread.get();
         if (work == null || work.owner != owner) {
             return;
@@ -89,6 +107,10 @@ public final class PartialCommits {
         String called = handler == null ? unaccepted : handler;
         String subject = areAccepted ? unaccepted : called;
         String detail = "a call of " + called + " " + partial;
+        if (!areAccepted && !unaccepted.isEmpty() && !unaccepted.equals(called)) {
+            detail += ". If the first part is meant to commit by itself, accept " + RiskKind.PARTIAL_COMMIT.id() + ":"
+                    + unaccepted;
+        }
         if (!risks.isWorthChecking(RiskKind.PARTIAL_COMMIT, subject)) {
             LOG.debug("{} again: {}", RiskKind.PARTIAL_COMMIT.id(), detail);
         }
@@ -97,7 +119,7 @@ public final class PartialCommits {
 
     /** Runs an {@code @Async} method, on its executor's thread, as one piece of work. */
     public @Nullable Object runAsyncMethod(MethodInvocation call) throws Throwable {
-        begin(call, () -> false);
+        beforeCall(call, () -> false);
         Throwable thrown = null;
         try {
             return call.proceed();
@@ -108,7 +130,7 @@ public final class PartialCommits {
             HandedTask task = HandedTask.ofThread(risks);
             boolean callerCannotKnow =
                     call.getMethod().getReturnType() == void.class && task != null && !task.isSubmitterRollingBack();
-            end(
+            afterCall(
                     call,
                     ClassUtils.getQualifiedMethodName(call.getMethod()),
                     new Ending(thrown, 0, callerCannotKnow, false));
@@ -149,6 +171,7 @@ public final class PartialCommits {
 
     /** Called when the callbacks of a transaction of Spring have run. */
     public void afterCallbacks(Object scope) {
+        unfinished.onEnd(scope);
         end(scope, null, Ending.NORMAL);
     }
 

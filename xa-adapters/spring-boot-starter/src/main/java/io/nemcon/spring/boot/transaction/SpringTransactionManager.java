@@ -97,6 +97,9 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             independent.onMethodBegins(definition);
         }
         super.prepareSynchronization(status, definition);
+        if (parts != null && status.isNewTransaction()) {
+            parts.unfinished().onBegin(status.getTransaction(), () -> rollback(status));
+        }
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
         }

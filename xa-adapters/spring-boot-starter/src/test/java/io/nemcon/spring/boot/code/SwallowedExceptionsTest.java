@@ -48,6 +48,15 @@ class SwallowedExceptionsTest {
     }
 
     @Test
+    void aTransactionThatIsCommittedByHandAfterAFailureIsListed() {
+        application(Sales.ByHand.class, "warn").run(context -> assertThat(CodeRisksTest.risks(context))
+                .extracting(Risk::key)
+                .containsExactlyInAnyOrder(
+                        "swallowed-exception:" + Sales.ByHand.class.getName() + ".commitsAfterCatch",
+                        "swallowed-exception:" + Sales.ByHand.class.getName() + ".commitsInFinally"));
+    }
+
+    @Test
     void aRefusedHandlerStopsTheStartAndIsNamedWithItsLine() {
         application(Sales.OtherForms.class, "refuse").run(context -> assertThat(context)
                 .getFailure()

@@ -31,8 +31,12 @@ import org.springframework.web.context.WebApplicationContext;
 class PartialCommitsTest {
 
     /** Returns the status of the response. */
-    private static int send(WebApplicationContext context, String handler) throws Exception {
+    static int send(WebApplicationContext context, String handler) throws Exception {
         items(context);
+        return sendWithoutSetUp(context, handler);
+    }
+
+    static int sendWithoutSetUp(WebApplicationContext context, String handler) throws Exception {
         MockMvc server = MockMvcBuilders.webAppContextSetup(context)
                 .addFilters(context.getBean("nemconFailedRequests", FilterRegistrationBean.class)
                         .getFilter())
@@ -87,7 +91,10 @@ class PartialCommitsTest {
             assertThat(log.getAll().lines().filter(line -> line.contains("WARN")))
                     .singleElement()
                     .asString()
-                    .contains("has committed a write", "risks.md");
+                    .contains(
+                            "has committed a write",
+                            "accept partial-commit:" + Items.class.getName() + ".insert",
+                            "risks.md");
         });
     }
 
