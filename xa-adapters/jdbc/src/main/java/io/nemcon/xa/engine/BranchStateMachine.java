@@ -4,6 +4,7 @@ import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
+import io.nemcon.client.internal.EarlierFailure;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
@@ -500,12 +501,7 @@ public class BranchStateMachine implements Branch {
     private @Nullable SQLException obstacleCause() {
         SQLException failure = failure();
         if (failure != null && String.valueOf(failure.getSQLState()).startsWith("23")) {
-            // As the commit's own error, it would reach a handler that takes a duplicate key for work that is done.
-            return new SQLException(
-                    "the application has caught this violation of a constraint, but the database has failed the whole"
-                            + " transaction. To go on after it, set a savepoint before the statement",
-                    "25000",
-                    failure);
+            EarlierFailure.mark(failure);
         }
         return failure == null && end == null && connection.isUsable() && connection.isIdle()
                 ? connection.sessionLoss()

@@ -1,7 +1,7 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.xa.handle.SqlTokens.Token;
-import io.nemcon.xa.handle.SqlTokens.Type;
+import io.nemcon.xa.handle.SqlTokens.TokenType;
 import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -34,7 +34,7 @@ final class BoundParameters {
     /** Returns the text of a literal or of its parameter's value; null if that is not known. */
     @Nullable
     String textOf(Token token) {
-        Object value = token.type() == Type.PARAMETER ? valueOf(token) : token.text();
+        Object value = token.type() == TokenType.PARAMETER ? valueOf(token) : token.text();
         if (value instanceof byte[] bytes) {
             return bytes.length > KEY_LENGTH_MAX ? null : HexFormat.of().formatHex(bytes);
         }
@@ -44,7 +44,7 @@ final class BoundParameters {
     }
 
     boolean isTime(Token token) {
-        Object value = token.type() == Type.PARAMETER ? valueOf(token) : null;
+        Object value = token.type() == TokenType.PARAMETER ? valueOf(token) : null;
         return value instanceof Date || value instanceof TemporalAccessor || value instanceof Calendar;
     }
 

@@ -53,6 +53,7 @@ final class LostUpdates {
     private volatile @Nullable Read lastRead;
     private @Nullable Commit commit;
     private int session;
+    private long thread;
 
     LostUpdates(RecentUpdates recent) {
         this.recent = recent;
@@ -106,12 +107,18 @@ final class LostUpdates {
     }
 
     /** Called when the update has changed a row, so that no other open transaction has changed it. */
+    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
     synchronized void afterUpdate(Write write) {
+        thread = Thread.currentThread().getId();
         if (write.columns().isEmpty() || (written.size() == ENTRIES_MAX && !written.containsKey(write.row()))) {
             return;
         }
         Update other = write.overwrites() ? recent.lastUpdateOf(write.row()) : null;
-        if (other != null && overwritesUnread(write, other) && conflicts.size() < ENTRIES_MAX) {
+        // On the same thread, the other transaction ran while this one was suspended, and is known to it.
+        if (other != null
+                && other.thread() != thread
+                && overwritesUnread(write, other)
+                && conflicts.size() < ENTRIES_MAX) {
             conflicts.add(new Conflict(write.table(), other.commit()));
         }
         written.computeIfAbsent(write.row(), row -> new HashSet<>()).addAll(write.columns());
@@ -162,7 +169,7 @@ final class LostUpdates {
         if (commit == null && !written.isEmpty()) {
             Commit begun = recent.beginCommit();
             commit = begun;
-            written.forEach((row, columns) -> recent.add(new Update(row, columns, begun)));
+            written.forEach((row, columns) -> recent.add(new Update(row, columns, thread, begun)));
         }
     }
 

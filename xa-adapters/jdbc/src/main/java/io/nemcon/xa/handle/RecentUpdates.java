@@ -23,7 +23,8 @@ public final class RecentUpdates {
         }
     }
 
-    record Update(Row row, Set<String> columns, Commit commit) {}
+    /** @param thread the id of the thread that has sent the transaction's last update */
+    record Update(Row row, Set<String> columns, long thread, Commit commit) {}
 
     private final AtomicReferenceArray<@Nullable Update> updates = new AtomicReferenceArray<>(SLOTS);
     private final AtomicLong commits = new AtomicLong();

@@ -1,7 +1,7 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.xa.handle.SqlTokens.Token;
-import io.nemcon.xa.handle.SqlTokens.Type;
+import io.nemcon.xa.handle.SqlTokens.TokenType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +44,7 @@ record RowAccess(Set<String> queriedNames, @Nullable RowUpdate update, boolean c
         for (int at = 1; at < tokens.size(); at++) {
             Token token = tokens.get(at);
             Token before = tokens.get(at - 1);
-            if (token.type() == Type.NAME
+            if (token.type() == TokenType.NAME
                     || (token.is("*") && (before.is("select") || before.is(".") || before.is(",")))) {
                 names.add(token.text());
             }

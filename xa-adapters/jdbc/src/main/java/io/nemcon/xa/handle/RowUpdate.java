@@ -1,7 +1,7 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.xa.handle.SqlTokens.Token;
-import io.nemcon.xa.handle.SqlTokens.Type;
+import io.nemcon.xa.handle.SqlTokens.TokenType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record RowUpdate(
         String qualifiedTable, Map<String, Token> assigned, Set<String> computed, SortedMap<String, Token> key) {
 
-    private static final Token NULL = new Token(Type.NAME, "null");
+    private static final Token NULL = new Token(TokenType.NAME, "null");
 
     private static final Set<String> CONSTANTS = Set.of("null", "true", "false");
 
@@ -54,7 +54,7 @@ record RowUpdate(
             List<Token> value = assignment.subList(equals + 1, assignment.size());
             if (value.size() == 1 && isValue(value.get(0))) {
                 assigned.put(column, value.get(0));
-            } else if (value.contains(new Token(Type.NAME, column))) {
+            } else if (value.contains(new Token(TokenType.NAME, column))) {
                 computed.add(column);
             }
         }
@@ -67,7 +67,7 @@ record RowUpdate(
         int at = 0;
         while (at < reference.size()
                 && (at % 2 == 0
-                        ? reference.get(at).type() == Type.NAME
+                        ? reference.get(at).type() == TokenType.NAME
                         : reference.get(at).is("."))) {
             name.append(reference.get(at++).text());
         }
@@ -101,13 +101,15 @@ record RowUpdate(
         int at = tokens.size() > 1 && tokens.get(1).is(".") ? 3 : 1;
         return at < tokens.size()
                         && tokens.get(at).is("=")
-                        && tokens.get(at - 1).type() == Type.NAME
+                        && tokens.get(at - 1).type() == TokenType.NAME
                 ? at
                 : -1;
     }
 
     private static boolean isValue(Token token) {
-        return token.type() == Type.PARAMETER || token.type() == Type.LITERAL || CONSTANTS.contains(token.text());
+        return token.type() == TokenType.PARAMETER
+                || token.type() == TokenType.LITERAL
+                || CONSTANTS.contains(token.text());
     }
 
     /** Splits at each separator outside of brackets. */

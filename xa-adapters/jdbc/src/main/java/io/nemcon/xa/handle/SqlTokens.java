@@ -7,7 +7,7 @@ import java.util.Locale;
 /** Splits SQL into names, values and single other characters. Comments are left out. */
 final class SqlTokens {
 
-    enum Type {
+    enum TokenType {
         /** A keyword or an identifier, in lower case and without quotes. */
         NAME,
         /** A number, or a string without its quotes. */
@@ -16,9 +16,9 @@ final class SqlTokens {
         SYMBOL
     }
 
-    record Token(Type type, String text) {
+    record Token(TokenType type, String text) {
         boolean is(String keywordOrSymbol) {
-            return type != Type.LITERAL && text.equals(keywordOrSymbol);
+            return type != TokenType.LITERAL && text.equals(keywordOrSymbol);
         }
     }
 
@@ -40,24 +40,24 @@ final class SqlTokens {
                     end = after(sql, String.valueOf(first), end == at + 1 ? end : end + 1);
                 } while (end < sql.length() && sql.charAt(end) == first); // A doubled quote stands for itself.
                 String text = sql.substring(at + 1, Math.max(at + 1, end - 1));
-                tokens.add(first == '\'' ? new Token(Type.LITERAL, text) : name(text));
+                tokens.add(first == '\'' ? new Token(TokenType.LITERAL, text) : name(text));
             } else if (Character.isJavaIdentifierPart(first)) {
                 while (end < sql.length() && Character.isJavaIdentifierPart(sql.charAt(end))) {
                     end++;
                 }
                 String text = sql.substring(at, end);
-                tokens.add(Character.isDigit(first) ? new Token(Type.LITERAL, text) : name(text));
+                tokens.add(Character.isDigit(first) ? new Token(TokenType.LITERAL, text) : name(text));
             } else if (first == '?') {
-                tokens.add(new Token(Type.PARAMETER, Integer.toString(++parameters)));
+                tokens.add(new Token(TokenType.PARAMETER, Integer.toString(++parameters)));
             } else if (!Character.isWhitespace(first)) {
-                tokens.add(new Token(Type.SYMBOL, String.valueOf(first)));
+                tokens.add(new Token(TokenType.SYMBOL, String.valueOf(first)));
             }
         }
         return tokens;
     }
 
     private static Token name(String text) {
-        return new Token(Type.NAME, text.toLowerCase(Locale.ROOT));
+        return new Token(TokenType.NAME, text.toLowerCase(Locale.ROOT));
     }
 
     private static int after(String sql, String closing, int from) {

@@ -11,7 +11,6 @@ import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.transaction.RollbackException;
-import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,11 +104,14 @@ class LostUpdatesIT {
     void theSecondOfTwoTransactionsThatHaveReadTheSameValueRollsBack() throws Exception {
         transactions.begin();
         long balance = PlainSql.number(bank, READ);
-        Transaction second = transactions.suspend();
-        transactions.begin();
-        PlainSql.execute(bank, "update account set balance = balance + 10 where id = 0");
-        transactions.commit();
-        transactions.resume(second);
+        FutureTask<Void> first = new FutureTask<>(() -> {
+            transactions.begin();
+            PlainSql.execute(bank, "update account set balance = balance + 10 where id = 0");
+            transactions.commit();
+            return null;
+        });
+        new Thread(first).start();
+        first.get();
         addOneTo(balance);
 
         assertThatThrownBy(transactions::commit)

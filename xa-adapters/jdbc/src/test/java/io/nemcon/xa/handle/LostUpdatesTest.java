@@ -20,6 +20,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,13 +92,16 @@ class LostUpdatesTest {
     private List<String> overlap(Work read, Work between, Work write) throws Exception {
         transactions.begin();
         read.run();
-        Transaction outer = transactions.suspend();
-        transactions.begin();
-        between.run();
-        if (transactions.getTransaction() != null) {
-            transactions.commit();
-        }
-        transactions.resume(outer);
+        FutureTask<Void> other = new FutureTask<>(() -> {
+            transactions.begin();
+            between.run();
+            if (transactions.getTransaction() != null) {
+                transactions.commit();
+            }
+            return null;
+        });
+        new Thread(other).start();
+        other.get();
         write.run();
         transactions.commit();
         return nemcon.risks().needingAttention().stream().map(Risk::key).toList();
@@ -159,6 +163,21 @@ class LostUpdatesTest {
         };
 
         assertThat(overlap(() -> run(READ), between, write)).isEmpty();
+    }
+
+    @Test
+    void aStatusThatTheSameThreadHasCommittedInBetweenMayBeOverwritten() throws Exception {
+        transactions.begin();
+        run(READ);
+        Transaction outer = transactions.suspend();
+        transactions.begin();
+        run("update item set name = 'running' where id = 1");
+        transactions.commit();
+        transactions.resume(outer);
+        run("update item set name = 'done' where id = 1");
+        transactions.commit();
+
+        assertThat(nemcon.risks().needingAttention()).isEmpty();
     }
 
     @Test

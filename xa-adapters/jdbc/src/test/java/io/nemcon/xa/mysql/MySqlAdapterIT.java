@@ -312,7 +312,7 @@ class MySqlAdapterIT {
             try {
                 assertThat(findingsInLocalMode(TestMySql.USER))
                         .extracting(Finding::verdict)
-                        .containsExactly(Finding.Verdict.NOTE);
+                        .containsExactly(Finding.Verdict.NOTE, Finding.Verdict.SKIPPED, Finding.Verdict.SKIPPED);
             } finally {
                 TestMySql.execute("set global read_only = off");
             }

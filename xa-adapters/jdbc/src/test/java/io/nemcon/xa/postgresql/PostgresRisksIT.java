@@ -17,7 +17,6 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
-import jakarta.transaction.RollbackException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -93,26 +92,6 @@ class PostgresRisksIT {
             assertThatThrownBy(() -> orders(nemcon, urlWith("127.0.0.1:" + other.port()), mode)
                             .close())
                     .hasMessageContainingAll(RiskKind.SEVERAL_SERVERS.id(), "2 servers");
-        }
-    }
-
-    /** Frameworks translate the cause, and a handler for duplicate keys would take the rollback for a success. */
-    @ParameterizedTest
-    @EnumSource(Mode.class)
-    void aCaughtDuplicateKeyIsNotTheErrorOfTheCommit(Mode mode) throws Exception {
-        try (Nemcon nemcon = open(RiskPolicy.WARN);
-                NemconDataSource orders = orders(nemcon, url, mode)) {
-            nemcon.userTransaction().begin();
-            assertThatThrownBy(() -> PlainSql.execute(orders, "insert into item values (1), (1)"))
-                    .isInstanceOf(SQLException.class);
-
-            assertThatThrownBy(nemcon.userTransaction()::commit)
-                    .isInstanceOf(RollbackException.class)
-                    .cause()
-                    .hasMessageContaining("savepoint")
-                    .hasFieldOrPropertyWithValue("SQLState", "25000")
-                    .cause()
-                    .hasFieldOrPropertyWithValue("SQLState", "23505");
         }
     }
 

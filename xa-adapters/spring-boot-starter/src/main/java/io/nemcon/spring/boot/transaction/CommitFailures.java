@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.transaction;
 
+import io.nemcon.client.internal.EarlierFailure;
 import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.protocol.Reason;
 import java.sql.SQLException;
@@ -33,6 +34,8 @@ record CommitFailures(ListableBeanFactory beans) {
     private @Nullable RuntimeException translate(String message, @Nullable Throwable cause) {
         if (cause instanceof DataAccessException translated) {
             return translated;
+        } else if (cause != null && EarlierFailure.isOne(cause)) {
+            return null; // A handler of duplicate keys would take the rollback for work that is done.
         } else if (cause instanceof SQLException refused) {
             return beans.getBeanProvider(SQLExceptionTranslator.class)
                     .getIfUnique(SQLExceptionSubclassTranslator::new)

@@ -132,6 +132,19 @@ class JdbcTransactionsIT {
                         .update("insert into sale (id, receipt) values (1, 7), (2, 7)")));
     }
 
+    /** Without Nemcon this commit returns normally, although PostgreSQL has rolled back. */
+    @Test
+    void aCaughtDuplicateKeyFailsTheCommitAsARollback() {
+        Comparison.Result result = Comparison.play(
+                both.with(),
+                run -> run.in(PROPAGATION_REQUIRED, status -> {
+                    run.sell(1);
+                    assertThatThrownBy(() -> run.sell(1)).isInstanceOf(DuplicateKeyException.class);
+                }));
+
+        assertThat(result).isEqualTo(new Comparison.Result(UnexpectedRollbackException.class, List.of()));
+    }
+
     @Test
     void aSerializationFailureAtTheCommitCanBeRetried() {
         both.expect(CannotAcquireLockException.class, List.of("2:0"), run -> {
