@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LostUpdates {
 
-    /** Limit of the updates, and of the latest different queries, that are remembered. */
-    static final int ENTRIES_MAX = 100;
+    /** Limit of the updated rows that are checked. */
+    static final int UPDATES_MAX = 1_000;
+
+    /** Limit of the latest different queries that are remembered. */
+    private static final int QUERIES_MAX = 100;
 
     /**
      * An update with its parameters.
@@ -54,6 +57,7 @@ final class LostUpdates {
     private @Nullable Commit commit;
     private int session;
     private long thread;
+    private boolean hasReachedLimit;
 
     LostUpdates(RecentUpdates recent) {
         this.recent = recent;
@@ -67,7 +71,7 @@ final class LostUpdates {
     @SuppressWarnings("ReferenceEquality") // Equal texts nearly always share their set.
     synchronized void afterQuery(Set<String> names) {
         reads.removeIf(read -> read.names == names);
-        if (reads.size() == ENTRIES_MAX) {
+        if (reads.size() == QUERIES_MAX) {
             reads.remove(0);
         }
         Read read = new Read(names, recent.lastCommitNumber());
@@ -110,7 +114,11 @@ final class LostUpdates {
     @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
     synchronized void afterUpdate(Write write) {
         thread = Thread.currentThread().getId();
-        if (write.columns().isEmpty() || (written.size() == ENTRIES_MAX && !written.containsKey(write.row()))) {
+        if (write.columns().isEmpty()) {
+            return;
+        }
+        if (written.size() == UPDATES_MAX && !written.containsKey(write.row())) {
+            hasReachedLimit = true;
             return;
         }
         Update other = write.overwrites() ? recent.lastUpdateOf(write.row()) : null;
@@ -118,7 +126,7 @@ final class LostUpdates {
         if (other != null
                 && other.thread() != thread
                 && overwritesUnread(write, other)
-                && conflicts.size() < ENTRIES_MAX) {
+                && conflicts.size() < UPDATES_MAX) {
             conflicts.add(new Conflict(write.table(), other.commit()));
         }
         written.computeIfAbsent(write.row(), row -> new HashSet<>()).addAll(write.columns());
@@ -151,6 +159,10 @@ final class LostUpdates {
     synchronized void onRollbackToSavepoint() {
         written.clear();
         conflicts.clear();
+    }
+
+    synchronized boolean hasReachedLimit() {
+        return hasReachedLimit;
     }
 
     /** Returns the tables in which a commit of this branch would lose an update. */

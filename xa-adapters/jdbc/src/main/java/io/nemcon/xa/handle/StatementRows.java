@@ -50,7 +50,7 @@ final class StatementRows {
 
     void addBatch(WorkGate gate, RowAccess access) {
         LostUpdates branch = gate.lostUpdates();
-        if (branch != null && batch.size() < LostUpdates.ENTRIES_MAX) {
+        if (branch != null && batch.size() <= LostUpdates.UPDATES_MAX) {
             if (batch.isEmpty()) {
                 batch = new ArrayList<>();
             }

@@ -89,7 +89,7 @@ public final class WorkGate {
     private @Nullable StatementRisks risks;
 
     private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
-    private @Nullable LostUpdates lostUpdates;
+    private @Nullable LostUpdateRisks lostUpdates;
 
     private final AtomicInteger changes = new AtomicInteger();
     private final FailedWrites failedWrites = new FailedWrites();
@@ -124,14 +124,13 @@ public final class WorkGate {
     public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks, RecentUpdates recent) {
         risks = ofBranch;
         catalog = checks;
-        boolean readsUncommitted = context.settings().isolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
-        lostUpdates = readsUncommitted ? null : new LostUpdates(recent);
+        lostUpdates = new LostUpdateRisks(ofBranch, recent);
     }
 
     /** Null if this branch is not checked for them. */
     @Nullable
     LostUpdates lostUpdates() {
-        return lostUpdates;
+        return lostUpdates == null ? null : lostUpdates.updates();
     }
 
     public void beforeRollback() {
@@ -140,8 +139,11 @@ public final class WorkGate {
         }
     }
 
-    /** See {@link CatalogChecks.OfBranch#afterEnd}. */
+    /** Reports what only the end of the branch shows; see {@link CatalogChecks.OfBranch#afterEnd}. */
     public void afterEnd() throws SQLException {
+        if (lostUpdates != null) {
+            lostUpdates.afterEnd();
+        }
         catalog.afterEnd();
     }
 
@@ -168,29 +170,7 @@ public final class WorkGate {
                                 : "A transaction commits although " + call
                                         + " was refused on a connection that had written")
                 .or(() -> refusalOf(RiskKind.IGNORED_FAILED_WRITE, failedWrites.ignored()))
-                .or(this::checkLostUpdates);
-    }
-
-    /** A transaction that has lost its distributed lock has such a conflict too, but cannot commit. */
-    private Optional<String> checkLostUpdates() {
-        if (lostUpdates == null || risks == null) {
-            return Optional.empty();
-        }
-        for (String table : lostUpdates.tablesWithConflicts()) {
-            Risk risk = context.reliesOnLocks()
-                    ? null
-                    : risks.registry()
-                            .report(
-                                    RiskKind.LOST_UPDATE,
-                                    risks.resource() + ":" + table,
-                                    "Two transactions have updated a row of " + table
-                                            + ", and the second one had read it before the first one committed");
-            if (risk != null && risk.status() == Risk.Status.REFUSED) {
-                return Optional.of(risk.message());
-            }
-        }
-        lostUpdates.beforeCommit();
-        return Optional.empty();
+                .or(() -> lostUpdates == null ? Optional.empty() : lostUpdates.checkCommit());
     }
 
     /** @param detail null if the risk does not exist */
@@ -397,7 +377,7 @@ public final class WorkGate {
     void rolledBackTo(Savepoint savepoint) {
         failedWrites.onRollbackTo(savepoint);
         if (lostUpdates != null) {
-            lostUpdates.onRollbackToSavepoint();
+            lostUpdates.updates().onRollbackToSavepoint();
         }
         listener.rolledBackToSavepoint();
     }
@@ -416,7 +396,7 @@ public final class WorkGate {
 
     private void onSessionChange(@Nullable String name) {
         if (lostUpdates != null) {
-            lostUpdates.onSessionChange(Objects.hashCode(name));
+            lostUpdates.updates().onSessionChange(Objects.hashCode(name));
         }
     }
 
@@ -666,7 +646,7 @@ public final class WorkGate {
     void leaveRow() {
         inside.getAndAdd(-ROW);
         if (lostUpdates != null) {
-            lostUpdates.afterRow();
+            lostUpdates.updates().afterRow();
         }
     }
 

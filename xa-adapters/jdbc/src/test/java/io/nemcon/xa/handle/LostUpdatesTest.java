@@ -3,9 +3,11 @@ package io.nemcon.xa.handle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
@@ -178,6 +180,31 @@ class LostUpdatesTest {
         transactions.commit();
 
         assertThat(nemcon.risks().needingAttention()).isEmpty();
+    }
+
+    @Test
+    void aConflictInATransactionWithAnUnrelatedLockIsReportedAfterItsCommit() throws Exception {
+        DistributedLock unrelated = nemcon.locks().lock("unrelated");
+        unrelated.lock();
+        try {
+            assertThat(overlap(READ, WRITE, WRITE)).containsExactly(RISK);
+        } finally {
+            unrelated.unlock();
+        }
+    }
+
+    @Test
+    void updatesBeyondTheLimitAreListedAsNotChecked() throws Exception {
+        run("insert into item (id) select x from system_range(3, " + (LostUpdates.UPDATES_MAX + 1) + ")");
+        transactions.begin();
+        for (int id = 1; id <= LostUpdates.UPDATES_MAX + 1; id++) {
+            update("executeUpdate", "update item set stock = 1 where id = ?", id);
+        }
+        transactions.commit();
+
+        assertThat(nemcon.risks().list())
+                .extracting(Risk::key, Risk::status)
+                .containsExactly(tuple("lost-update:shop", Risk.Status.NOT_CHECKED));
     }
 
     @Test
