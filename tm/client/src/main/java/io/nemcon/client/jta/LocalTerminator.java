@@ -250,6 +250,7 @@ final class LocalTerminator implements Terminator {
                 LOG.warn("{} is rolled back: {}", transaction, cause.message());
             }
             cancelStatementsAndRollBack();
+            transaction.reportIfLeftOpen();
         } else if (driver != null) {
             parts.environment().workers().phaseExecutor().tryRun(driver::cancelVoting);
         }

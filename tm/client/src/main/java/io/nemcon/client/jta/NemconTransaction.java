@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class NemconTransaction implements Transaction {
 
+    /** How long after its timeout a transaction counts as left open, unless its thread has ended it by then. */
+    private static final long LEFT_OPEN_SECONDS = 30;
+
     private final Gtrid gtrid;
     private final ThreadTransactions threadTransactions;
     private final TransactionDeadline deadline;
@@ -136,6 +139,29 @@ public class NemconTransaction implements Transaction {
         slot.attach(transaction.lockWaits);
         slot.onTimeout(transaction.terminator::onTimeout); // Must be last: it publishes the transaction.
         return transaction;
+    }
+
+    /** Called at the timeout. A thread that was only slow ends its transaction soon, and so learns of the rollback. */
+    void reportIfLeftOpen() {
+        if (!context.hasChanges()) {
+            return;
+        }
+        environment
+                .workers()
+                .schedule(
+                        () -> {
+                            if (!resultDelivered && lifecycle.status() == Status.STATUS_ROLLEDBACK) {
+                                environment
+                                        .risks()
+                                        .report(
+                                                RiskKind.UNFINISHED_TRANSACTION,
+                                                "",
+                                                this
+                                                        + " has written and has timed out, and its thread has called neither commit nor rollback in the "
+                                                        + LEFT_OPEN_SECONDS + " seconds since");
+                            }
+                        },
+                        TimeUnit.SECONDS.toNanos(LEFT_OPEN_SECONDS));
     }
 
     public final Gtrid gtrid() {

@@ -75,8 +75,8 @@ public enum RiskKind {
                     + "commit through the outbox. If a method is meant to commit by itself, accept the risk for its name."),
     /** {@code unfinished-transaction} */
     UNFINISHED_TRANSACTION(
-            "A web request, an `@Async` method or a `@Scheduled` method has begun a transaction and has not ended it, "
-                    + "so that its writes are rolled back although it may have reported success.",
+            "Code has begun a transaction and has not ended it, so that its writes are rolled back although it may "
+                    + "have reported success.",
             "Commit or roll back on every path, best with `@Transactional` or a `TransactionTemplate`."),
     // Work outside the transaction
 
