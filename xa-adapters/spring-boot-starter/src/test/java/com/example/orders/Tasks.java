@@ -33,4 +33,10 @@ public class Tasks {
         executor.execute(() -> items.insert(2));
         beforeCommit.run();
     }
+
+    @Transactional
+    public void saveAfterLambda(Executor executor) {
+        executor.execute(() -> items.insert(2));
+        items.insert(1);
+    }
 }

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.risk;
 import io.nemcon.client.jta.TransactionControl;
 import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,24 +11,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the transactions that may have handed a lambda to a thread that Nemcon cannot watch, by the name of the lambda's
- * method. They have to roll back if its write is refused, because nobody may read its exception. Thread-safe.
+ * method. They have to roll back if its write is refused, because nobody may read its exception. A lambda that writes
+ * when none of them is open is taken to belong to the one that has ended last. Thread-safe.
  */
 final class LambdasOnOtherThreads {
     /** Limit of the methods that are remembered for one transaction. */
     private static final int METHODS_MAX = 100;
 
-    /** @param methods without their classes, because a lambda's method may be inherited */
+    /** With more methods than this, the earlier outcomes are forgotten. */
+    private static final int OUTCOMES_MAX = 100_000;
+
     private record Open(Transaction transaction, Set<String> methods) {}
 
     private final Map<Thread, Open> open = new ConcurrentHashMap<>();
     private final Map<String, Suspicion> refused = new ConcurrentHashMap<>();
+
+    /** By method: whether the last transaction in which it ran has rolled back. */
+    private final Map<String, Boolean> rolledBack = new ConcurrentHashMap<>();
 
     /** Called when the calling thread has begun its outermost transaction, if that may write. */
     void onBegin(Transaction transaction) {
         open.put(Thread.currentThread(), new Open(transaction, ConcurrentHashMap.newKeySet(2)));
     }
 
+    /** Notes the outcome before it removes the transaction, so that a lambda always finds one of the two. */
     void onEnd() {
+        Open own = open.get(Thread.currentThread());
+        if (own == null) {
+            return;
+        }
+        if (rolledBack.size() > OUTCOMES_MAX) {
+            rolledBack.clear();
+        }
+        Boolean outcome = isRollingBack(own.transaction());
+        for (String method : own.methods()) {
+            if (!outcome.equals(rolledBack.get(method))) { // Most calls only read the map.
+                rolledBack.put(method, outcome);
+            }
+        }
         open.remove(Thread.currentThread());
     }
 
@@ -36,23 +57,46 @@ final class LambdasOnOtherThreads {
     Suspicion onMethod(String method) {
         Open own = open.get(Thread.currentThread());
         if (own != null && own.methods().size() < METHODS_MAX) {
-            own.methods().add(withoutClass(method));
+            own.methods().add(method);
         }
         return refused.get(method);
     }
 
-    /** Marks the open transactions of a refused lambda's method for rollback. Returns whether there is one. */
+    /**
+     * Marks the open transactions of a refused lambda's method for rollback. Returns whether the lambda's transaction
+     * rolls back, or has done so.
+     */
     boolean rollBackCallers(Suspicion lambda, Exception refusal) {
-        refused.putIfAbsent(lambda.subject(), lambda);
-        String method = withoutClass(lambda.subject());
-        boolean any = false;
-        for (Open one : open.values()) {
-            if (one.methods().contains(method)) {
-                TransactionControl.of(one.transaction()).setRollbackOnlyAfterRefusal(refusal);
-                any |= Transactions.statusOf(one.transaction()) == Status.STATUS_MARKED_ROLLBACK;
-            }
-        }
-        return any;
+        String method = lambda.subject();
+        refused.putIfAbsent(method, lambda);
+        List<Transaction> callers = open.values().stream()
+                .filter(one -> one.methods().stream().anyMatch(called -> haveSameName(called, method)))
+                .map(Open::transaction)
+                .toList();
+        callers.forEach(caller -> TransactionControl.of(caller).setRollbackOnlyAfterRefusal(refusal));
+        return callers.isEmpty()
+                ? hasRolledBackLast(method)
+                : callers.stream().anyMatch(LambdasOnOtherThreads::isRollingBack);
+    }
+
+    private boolean hasRolledBackLast(String method) {
+        Boolean known = rolledBack.get(method);
+        return known != null
+                ? known
+                : rolledBack.entrySet().stream()
+                        .anyMatch(last -> last.getValue() && haveSameName(last.getKey(), method));
+    }
+
+    private static boolean isRollingBack(Transaction transaction) {
+        int status = Transactions.statusOf(transaction);
+        return status == Status.STATUS_MARKED_ROLLBACK
+                || status == Status.STATUS_ROLLING_BACK
+                || status == Status.STATUS_ROLLEDBACK;
+    }
+
+    /** Ignores the classes, because a lambda's method may be inherited. */
+    private static boolean haveSameName(String method, String other) {
+        return withoutClass(method).equals(withoutClass(other));
     }
 
     private static String withoutClass(String method) {

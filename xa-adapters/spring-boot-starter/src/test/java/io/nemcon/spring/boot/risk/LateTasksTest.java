@@ -108,6 +108,56 @@ class LateTasksTest {
     }
 
     @Test
+    void aLambdaOfARolledBackTransactionIsRefused() {
+        run("refuse", (items, tasks) -> {
+            assertThatThrownBy(() -> tasks.saveWithLambda(queue::add, items::reject))
+                    .hasMessageContaining("sold out");
+            runTask();
+
+            assertThat(rows(beans)).isEmpty();
+            assertThat(keys()).containsExactly(OTHER_THREAD + ".saveWithLambda");
+        });
+    }
+
+    @Test
+    void aLambdaIsRefusedAfterAnotherOneHasRolledTheirTransactionBack() {
+        run("refuse", (items, tasks) -> {
+            Executor twice = task -> queue.addAll(List.of(task, task));
+            assertThatThrownBy(() -> tasks.saveWithLambda(twice, this::runTask))
+                    .hasStackTraceContaining("work-on-other-thread");
+            runTask();
+
+            assertThat(rows(beans)).isEmpty();
+        });
+    }
+
+    @Test
+    void aLambdaThatARefusedTransactionHasAlreadyStartedIsRefused() {
+        run("refuse", (items, tasks) -> {
+            tasks.saveAfterLambda(queue::add);
+            runTask();
+            assertThat(rows(beans)).containsExactly(1, 2);
+
+            assertThatThrownBy(() -> tasks.saveAfterLambda(queue::add)).hasStackTraceContaining("work-on-other-thread");
+            runTask();
+
+            assertThat(rows(beans)).containsExactly(1, 2);
+        });
+    }
+
+    @Test
+    void aLambdaOfACommittedTransactionWritesDespiteAnEarlierRollback() {
+        run("refuse", (items, tasks) -> {
+            assertThatThrownBy(() -> tasks.saveWithLambda(dropped -> {}, items::reject))
+                    .hasMessageContaining("sold out");
+            tasks.saveWithLambda(queue::add, () -> {});
+            runTask();
+
+            assertThat(rows(beans)).containsExactly(1, 2);
+        });
+    }
+
+    @Test
     void aRefusedLambdaRollsItsOpenTransactionBack() {
         run("refuse", (items, tasks) -> {
             assertThatThrownBy(() -> tasks.saveWithLambda(queue::add, this::runTask))
