@@ -30,6 +30,9 @@ public class Items {
     /** An event whose listener saves an item after the commit. */
     public record Saved(int next) {}
 
+    /** An event whose listener runs some work after the commit. */
+    public record Committed(Runnable work) {}
+
     public void insert(int id) {
         jdbc.update("INSERT INTO item VALUES (?)", id);
     }
@@ -125,6 +128,17 @@ public class Items {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void onSaved(Saved event) {
         insert(event.next());
+    }
+
+    @Transactional
+    public void saveAndAfterwards(Runnable work) {
+        insert(1);
+        events.publishEvent(new Committed(work));
+    }
+
+    @TransactionalEventListener
+    public void onCommitted(Committed event) {
+        event.work().run();
     }
 
     @Transactional

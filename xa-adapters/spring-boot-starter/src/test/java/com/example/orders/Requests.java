@@ -74,6 +74,16 @@ public class Requests {
         items.saveAndPublish(-1);
     }
 
+    @PostMapping("/listenerFailsBeforeItsWrite")
+    public void listenerFailsBeforeItsWrite() {
+        items.saveAndAfterwards(() -> items.insert(Integer.parseInt("two")));
+    }
+
+    @PostMapping("/listenerWrites")
+    public void listenerWrites() {
+        items.saveAndAfterwards(() -> items.insert(2));
+    }
+
     @PostMapping("/success")
     public void success() {
         items.save(1);

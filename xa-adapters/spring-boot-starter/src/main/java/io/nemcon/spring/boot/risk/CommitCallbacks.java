@@ -13,8 +13,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Watches the callbacks after a commit for writes through JPA that never reach the database, because no transaction
- * flushes them. Some stay in the entity manager, and the others end with an exception that Spring only logs.
+ * Watches the callbacks after a commit for work that is lost without the caller's knowledge. Spring only logs the
+ * exception of an event listener, and changes of entities stay in the entity manager, because no transaction flushes them.
  */
 final class CommitCallbacks {
     private static final String EVENTS = TransactionalApplicationListener.class.getPackageName() + ".";
@@ -81,10 +81,15 @@ final class CommitCallbacks {
             boolean hadChanges = HAS_HIBERNATE && Sessions.haveChanges();
             try {
                 work.runCallback(step);
-            } catch (RuntimeException failed) {
+            } catch (RuntimeException | Error failed) {
                 Throwable cause = failed instanceof InvalidDataAccessApiUsageException ? failed.getCause() : failed;
                 if (cause != null && cause.getClass().getName().equals(TRANSACTION_REQUIRED)) {
                     onLostWrite();
+                } else {
+                    work.onFailure(
+                            callback.getClass().getName(),
+                            "a callback after the commit has thrown "
+                                    + failed.getClass().getName());
                 }
                 throw failed;
             }

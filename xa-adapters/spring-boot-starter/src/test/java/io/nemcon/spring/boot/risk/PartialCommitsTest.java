@@ -63,7 +63,8 @@ class PartialCommitsTest {
         "caughtRollback, refuse, 200, Items.reject has rolled back",
         "caughtWrite, refuse, 200, has failed with SQLSTATE 23513",
         "statusLeavesItem, refuse, 500, Items.reject has rolled back",
-        "failedListener, refuse, 200, Items.onSaved has rolled back"
+        "failedListener, refuse, 200, Items.onSaved has rolled back",
+        "listenerFailsBeforeItsWrite, refuse, 200, after the commit has thrown java.lang.NumberFormatException"
     })
     void aRequestThatFailsAfterACommitIsReportedAndCanBeRepeated(
             String handler, String policy, int status, String detail) {
@@ -132,6 +133,7 @@ class PartialCommitsTest {
     @ParameterizedTest
     @CsvSource({
         "success, 2",
+        "listenerWrites, 2",
         "oneTransaction, 0",
         "firstWriteFails, 0",
         "retryFirst, 1",
@@ -176,6 +178,19 @@ class PartialCommitsTest {
                                     RiskKind.PARTIAL_COMMIT,
                                     Items.class.getName() + ".saveWithCallback",
                                     Risk.Status.OPEN));
+        });
+    }
+
+    @Test
+    void aListenerWhoseExceptionSpringOnlyLogsIsReportedWithoutARequest() {
+        OrdersApplication.with("nemcon.risks=refuse").run(context -> {
+            items(context).saveAndAfterwards(() -> {
+                throw new AssertionError("the fee is unknown");
+            });
+
+            assertThat(risks(context))
+                    .extracting(Risk::key)
+                    .containsExactly("partial-commit:" + Items.class.getName() + ".saveAndAfterwards");
         });
     }
 
