@@ -27,6 +27,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.ClassUtils;
 
 /**
  * Registers each database below {@code nemcon.datasource} as a bean of its name. The primary one is that of
@@ -46,6 +47,10 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             "onephasewitness",
             "witnessschema",
             "servertimeouts");
+
+    /** They came with Spring 6.2. */
+    private static final boolean HAS_DEFAULT_CANDIDATES =
+            ClassUtils.hasMethod(AbstractBeanDefinition.class, "isDefaultCandidate");
 
     private final Environment environment;
     private final ConfigurableListableBeanFactory beans;
@@ -135,7 +140,24 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
         return own.isPresent() || enlisted.isEmpty()
                 ? declared.orElse(null)
                 : declared.orElseGet(() -> choice.firstOf(
-                        enlisted, guess -> beans.registerSingleton("nemconPrimaryDatabaseGuess", guess)));
+                        enlisted,
+                        ownDefaultCandidates(registry),
+                        guess -> beans.registerSingleton("nemconPrimaryDatabaseGuess", guess)));
+    }
+
+    /** Returns the application's own data sources that Spring would inject without a qualifier. */
+    private List<String> ownDefaultCandidates(BeanDefinitionRegistry registry) {
+        return Stream.of(beans.getBeanNamesForType(DataSource.class, true, false))
+                .filter(name ->
+                        !registry.containsBeanDefinition(name) || isDefaultCandidate(registry.getBeanDefinition(name)))
+                .toList();
+    }
+
+    private static boolean isDefaultCandidate(BeanDefinition bean) {
+        return bean.isAutowireCandidate()
+                && (!HAS_DEFAULT_CANDIDATES
+                        || !(bean instanceof AbstractBeanDefinition known)
+                        || known.isDefaultCandidate());
     }
 
     private @Nullable ApplicationArguments arguments() {

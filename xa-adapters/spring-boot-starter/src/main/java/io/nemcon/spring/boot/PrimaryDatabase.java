@@ -47,8 +47,25 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
         return declared.stream().findFirst();
     }
 
-    /** @param names in the order of {@link PropertyNames#below}, and at least one */
-    String firstOf(List<String> names, Consumer<Guess> onGuess) {
+    /**
+     * @param names in the order of {@link PropertyNames#below}, and at least one
+     * @param ownBeans the data sources of the application that would be injected by type without the named ones
+     */
+    String firstOf(List<String> names, List<String> ownBeans, Consumer<Guess> onGuess) {
+        if (ownBeans.isEmpty()) {
+            return firstOf(names, onGuess);
+        }
+        String first = firstOf(names, replacedBelow -> {});
+        String unused = environment.containsProperty(OnlyDatabase.PREFIX + ".url")
+                ? " Because of those beans, Spring Boot creates no pool for " + OnlyDatabase.PREFIX + "."
+                : "";
+        onGuess.accept(new Guess("none of the application's own DataSource beans " + ownBeans + " is primary, so JPA,"
+                + " the migrations and each DataSource without a qualifier use '" + first + "'." + unused + " Set "
+                + propertyOf(first) + "=true to confirm this, or mark one of the beans with @Primary"));
+        return first;
+    }
+
+    private String firstOf(List<String> names, Consumer<Guess> onGuess) {
         ConfigurationPropertySource source = lowestSourceOf(names.get(0));
         if (source == null) {
             return names.get(0); // it has no properties, which is refused when it is opened

@@ -71,6 +71,13 @@ class StartupRisksTest {
         }
     }
 
+    static class QualifiedPool {
+        @Bean(defaultCandidate = false)
+        HikariDataSource audit() {
+            return new OwnPool().audit();
+        }
+    }
+
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
             .withPropertyValues(
@@ -168,6 +175,40 @@ class StartupRisksTest {
             assertThat(own.queryForList("SELECT id FROM entry", Integer.class)).containsExactly(1);
             assertThat(other.queryForList("SELECT id FROM entry")).isEmpty();
         });
+    }
+
+    /** The order of a configuration file does not tell whether the application's own bean comes first. */
+    @ParameterizedTest
+    @ValueSource(strings = {"audit", "stock"})
+    void aNamedDatabaseDoesNotTakeThePlaceOfAnOwnDataSourceUnasked(String primary) {
+        ApplicationContextRunner mixed = new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
+                .withUserConfiguration(OwnPool.class)
+                .withPropertyValues(
+                        "nemcon.in-memory=true",
+                        "nemcon.risks=refuse",
+                        "spring.datasource.url=" + url(),
+                        "nemcon.datasource.stock.url=" + url());
+
+        mixed.run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
+                .hasMessageContainingAll(
+                        "ambiguous-primary-database", "[audit]", "'stock'", "no pool for spring.datasource"));
+        mixed.withPropertyValues("nemcon.datasource." + primary + ".primary=true")
+                .run(context -> {
+                    assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean(primary));
+                    assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
+                });
+    }
+
+    @Test
+    void anOwnDataSourceThatNeedsAQualifierIsNoRivalOfTheOnlyNamedDatabase() {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
+                .withUserConfiguration(QualifiedPool.class)
+                .withPropertyValues(
+                        "nemcon.in-memory=true", "nemcon.risks=refuse", "nemcon.datasource.stock.url=" + url())
+                .run(context ->
+                        assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
     }
 
     @Test
