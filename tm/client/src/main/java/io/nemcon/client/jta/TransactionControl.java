@@ -128,6 +128,11 @@ public final class TransactionControl {
         return cause != null && cause.reason() == Reason.TIMEOUT;
     }
 
+    /** Whether the transaction is marked for rollback, is rolling back, or has rolled back. */
+    public boolean isRollingBack() {
+        return lifecycle.isRollingBack();
+    }
+
     /** Whether the transaction is marked for rollback only because the application asked for that. */
     public boolean isMarkedByApplication() {
         return lifecycle.isRollbackOnlyByApplication() && !hasFailedCall;

@@ -1,7 +1,6 @@
 package io.nemcon.spring.boot.risk;
 
 import io.nemcon.client.jta.TransactionControl;
-import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ final class LambdasOnOtherThreads {
     /** With more methods than this, the earlier outcomes are forgotten. */
     private static final int OUTCOMES_MAX = 100_000;
 
-    private record Open(Transaction transaction, Set<String> methods) {}
+    private record Open(TransactionControl transaction, Set<String> methods) {}
 
     private final Map<Thread, Open> open = new ConcurrentHashMap<>();
     private final Map<String, Suspicion> refused = new ConcurrentHashMap<>();
@@ -31,7 +30,7 @@ final class LambdasOnOtherThreads {
 
     /** Called when the calling thread has begun its outermost transaction, if that may write. */
     void onBegin(Transaction transaction) {
-        open.put(Thread.currentThread(), new Open(transaction, ConcurrentHashMap.newKeySet(2)));
+        open.put(Thread.currentThread(), new Open(TransactionControl.of(transaction), ConcurrentHashMap.newKeySet(2)));
     }
 
     /** Notes the outcome before it removes the transaction, so that a lambda always finds one of the two. */
@@ -43,7 +42,7 @@ final class LambdasOnOtherThreads {
         if (rolledBack.size() > OUTCOMES_MAX) {
             rolledBack.clear();
         }
-        Boolean outcome = isRollingBack(own.transaction());
+        Boolean outcome = own.transaction().isRollingBack();
         for (String method : own.methods()) {
             if (!outcome.equals(rolledBack.get(method))) { // Most calls only read the map.
                 rolledBack.put(method, outcome);
@@ -69,14 +68,14 @@ final class LambdasOnOtherThreads {
     boolean rollBackCallers(Suspicion lambda, Exception refusal) {
         String method = lambda.subject();
         refused.putIfAbsent(method, lambda);
-        List<Transaction> callers = open.values().stream()
+        List<TransactionControl> callers = open.values().stream()
                 .filter(one -> one.methods().stream().anyMatch(called -> haveSameName(called, method)))
                 .map(Open::transaction)
                 .toList();
-        callers.forEach(caller -> TransactionControl.of(caller).setRollbackOnlyAfterRefusal(refusal));
+        callers.forEach(caller -> caller.setRollbackOnlyAfterRefusal(refusal));
         return callers.isEmpty()
                 ? hasRolledBackLast(method)
-                : callers.stream().anyMatch(LambdasOnOtherThreads::isRollingBack);
+                : callers.stream().anyMatch(TransactionControl::isRollingBack);
     }
 
     private boolean hasRolledBackLast(String method) {
@@ -85,13 +84,6 @@ final class LambdasOnOtherThreads {
                 ? known
                 : rolledBack.entrySet().stream()
                         .anyMatch(last -> last.getValue() && haveSameName(last.getKey(), method));
-    }
-
-    private static boolean isRollingBack(Transaction transaction) {
-        int status = Transactions.statusOf(transaction);
-        return status == Status.STATUS_MARKED_ROLLBACK
-                || status == Status.STATUS_ROLLING_BACK
-                || status == Status.STATUS_ROLLEDBACK;
     }
 
     /** Ignores the classes, because a lambda's method may be inherited. */
