@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,13 @@ final class LambdasOnOtherThreads {
 
     private record Open(TransactionControl transaction, Set<String> methods) {}
 
+    /** @param haveDiffered whether some transactions of the method have committed, and others have rolled back */
+    private record Outcomes(boolean lastRolledBack, boolean haveDiffered) {}
+
     private final Map<Thread, Open> open = new ConcurrentHashMap<>();
     private final Map<String, Suspicion> refused = new ConcurrentHashMap<>();
 
-    /** By method: whether the last transaction in which it ran has rolled back. */
-    private final Map<String, Boolean> rolledBack = new ConcurrentHashMap<>();
+    private final Map<String, Outcomes> outcomes = new ConcurrentHashMap<>();
 
     /** Called when the calling thread has begun its outermost transaction, if that may write. */
     void onBegin(Transaction transaction) {
@@ -39,13 +42,18 @@ final class LambdasOnOtherThreads {
         if (own == null) {
             return;
         }
-        if (rolledBack.size() > OUTCOMES_MAX) {
-            rolledBack.clear();
+        if (outcomes.size() > OUTCOMES_MAX) {
+            outcomes.clear();
         }
-        Boolean outcome = own.transaction().isRollingBack();
+        boolean rolledBack = own.transaction().isRollingBack();
         for (String method : own.methods()) {
-            if (!outcome.equals(rolledBack.get(method))) { // Most calls only read the map.
-                rolledBack.put(method, outcome);
+            Outcomes before = outcomes.get(method);
+            if (before == null || before.lastRolledBack() != rolledBack) { // Most calls only read the map.
+                outcomes.merge(
+                        method,
+                        new Outcomes(rolledBack, false),
+                        (old, now) ->
+                                new Outcomes(rolledBack, old.haveDiffered() || old.lastRolledBack() != rolledBack));
             }
         }
         open.remove(Thread.currentThread());
@@ -74,16 +82,23 @@ final class LambdasOnOtherThreads {
                 .toList();
         callers.forEach(caller -> caller.setRollbackOnlyAfterRefusal(refusal));
         return callers.isEmpty()
-                ? hasRolledBackLast(method)
+                ? outcomesOf(method).anyMatch(Outcomes::lastRolledBack)
                 : callers.stream().anyMatch(TransactionControl::isRollingBack);
     }
 
-    private boolean hasRolledBackLast(String method) {
-        Boolean known = rolledBack.get(method);
+    /** Whether any transaction of the lambda's method has had the other outcome, so that the lambda may be that one's. */
+    boolean hasEndedOtherwise(Suspicion lambda, boolean rolledBack) {
+        return outcomesOf(lambda.subject())
+                .anyMatch(ended -> ended.haveDiffered() || ended.lastRolledBack() != rolledBack);
+    }
+
+    private Stream<Outcomes> outcomesOf(String method) {
+        Outcomes known = outcomes.get(method);
         return known != null
-                ? known
-                : rolledBack.entrySet().stream()
-                        .anyMatch(last -> last.getValue() && haveSameName(last.getKey(), method));
+                ? Stream.of(known)
+                : outcomes.entrySet().stream()
+                        .filter(other -> haveSameName(other.getKey(), method))
+                        .map(Map.Entry::getValue);
     }
 
     /** Ignores the classes, because a lambda's method may be inherited. */

@@ -235,11 +235,28 @@ public final class TransactionalMethods {
         try {
             risks.checkStatement(suspicion.kind(), suspicion.subject(), suspicion.detail());
         } catch (SQLException refused) {
-            // If the lambda's transaction has committed already, a refusal would leave the work half done.
-            if (!onOtherThread || lambdas.rollBackCallers(suspicion, refused) || tasks.find() != null) {
+            if (!onOtherThread || stopsLambda(suspicion, refused)) {
                 throw refused;
             }
         }
+    }
+
+    /** If the lambda's transaction has committed already, a refusal would leave the work half done. */
+    private boolean stopsLambda(Suspicion lambda, SQLException refusal) {
+        boolean rollsBack = lambdas.rollBackCallers(lambda, refusal);
+        if (tasks.find() != null) {
+            return true;
+        }
+        if (lambdas.hasEndedOtherwise(lambda, rollsBack)) {
+            risks.report(
+                    RiskKind.PARTIAL_COMMIT,
+                    lambda.subject(),
+                    "a write of a lambda of " + lambda.subject() + " on another thread was "
+                            + (rollsBack ? "refused" : "let through")
+                            + ", but it may belong to an earlier transaction of"
+                            + " that method, which has " + (rollsBack ? "committed" : "rolled back"));
+        }
+        return rollsBack;
     }
 
     /** Returns null if the thread's transaction has ended, so that it can commit nothing. */

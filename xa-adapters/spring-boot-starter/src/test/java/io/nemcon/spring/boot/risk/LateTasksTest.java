@@ -5,6 +5,7 @@ import static io.nemcon.spring.boot.risk.OrdersApplication.risks;
 import static io.nemcon.spring.boot.risk.OrdersApplication.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.example.orders.Items;
 import com.example.orders.Tasks;
@@ -17,6 +18,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.annotation.AsyncConfigurer;
@@ -29,6 +32,8 @@ class LateTasksTest {
 
     private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
     private ApplicationContext beans;
+
+    static class Heir extends Tasks {}
 
     @EnableAsync(proxyTargetClass = true)
     class Queued implements AsyncConfigurer {
@@ -154,6 +159,34 @@ class LateTasksTest {
             runTask();
 
             assertThat(rows(beans)).containsExactly(1, 2);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, was refused", "false, was let through"})
+    void aLambdaThatMayBelongToATransactionWithTheOtherOutcomeIsReportedAsAPartialCommit(
+            boolean commits, String detail) {
+        run("refuse", (items, tasks) -> {
+            catchThrowable(() -> tasks.saveWithLambda(queue::add, commits ? () -> {} : items::reject));
+            catchThrowable(() -> tasks.saveWithLambda(dropped -> {}, commits ? items::reject : () -> {}));
+            runTask();
+
+            assertThat(risks(beans))
+                    .filteredOn(risk -> risk.key().equals(PARTIAL + ".saveWithLambda"))
+                    .singleElement()
+                    .satisfies(risk -> assertThat(risk.detail()).contains(detail));
+        });
+    }
+
+    @Test
+    void anInheritedLambdaOfARolledBackTransactionIsRefused() {
+        OrdersApplication.with("nemcon.risks=refuse").withBean(Heir.class).run(context -> {
+            Items items = items(context);
+            assertThatThrownBy(() -> context.getBean(Heir.class).saveWithLambda(queue::add, items::reject))
+                    .hasMessageContaining("sold out");
+            runTask();
+
+            assertThat(rows(context)).isEmpty();
         });
     }
 
