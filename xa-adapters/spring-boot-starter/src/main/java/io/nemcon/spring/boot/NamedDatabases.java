@@ -48,7 +48,7 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             "witnessschema",
             "servertimeouts");
 
-    /** They came with Spring 6.2. */
+    /** Spring 6.1 lacks {@code @Bean(defaultCandidate = false)}. */
     private static final boolean HAS_DEFAULT_CANDIDATES =
             ClassUtils.hasMethod(AbstractBeanDefinition.class, "isDefaultCandidate");
 

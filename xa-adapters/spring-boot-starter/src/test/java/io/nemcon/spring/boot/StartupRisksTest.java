@@ -177,7 +177,6 @@ class StartupRisksTest {
         });
     }
 
-    /** The order of a configuration file does not tell whether the application's own bean comes first. */
     @ParameterizedTest
     @ValueSource(strings = {"audit", "stock"})
     void aNamedDatabaseDoesNotTakeThePlaceOfAnOwnDataSourceUnasked(String primary) {
