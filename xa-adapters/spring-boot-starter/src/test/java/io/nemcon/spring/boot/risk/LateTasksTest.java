@@ -5,7 +5,6 @@ import static io.nemcon.spring.boot.risk.OrdersApplication.risks;
 import static io.nemcon.spring.boot.risk.OrdersApplication.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.example.orders.Items;
 import com.example.orders.Tasks;
@@ -59,6 +58,15 @@ class LateTasksTest {
         CompletableFuture.runAsync(queue.remove(), task -> new Thread(task).start())
                 .exceptionally(ignored -> null)
                 .join();
+    }
+
+    private static void saveWithLambda(Items items, Tasks tasks, Executor executor, boolean commits) {
+        if (commits) {
+            tasks.saveWithLambda(executor, () -> {});
+        } else {
+            assertThatThrownBy(() -> tasks.saveWithLambda(executor, items::reject))
+                    .hasMessageContaining("sold out");
+        }
     }
 
     private List<String> keys() {
@@ -167,8 +175,8 @@ class LateTasksTest {
     void aLambdaThatMayBelongToATransactionWithTheOtherOutcomeIsReportedAsAPartialCommit(
             boolean commits, String detail) {
         run("refuse", (items, tasks) -> {
-            catchThrowable(() -> tasks.saveWithLambda(queue::add, commits ? () -> {} : items::reject));
-            catchThrowable(() -> tasks.saveWithLambda(dropped -> {}, commits ? items::reject : () -> {}));
+            saveWithLambda(items, tasks, queue::add, commits);
+            saveWithLambda(items, tasks, dropped -> {}, !commits);
             runTask();
 
             assertThat(risks(beans))
