@@ -1,6 +1,5 @@
 package io.nemcon.client;
 
-import io.nemcon.client.internal.AcceptedRisks;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.core.protocol.SessionKind;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param metrics receives measurements of transactions and locks; default {@link MetricSink#NONE}
  * @param decidedBy what decides transactions that span several databases; default {@link DecidedBy#AUTO}
  * @param secretFile file with the secret, which is read for each new connection; null for none
- * @param risks what to do about a risk that has not been accepted; default {@link RiskPolicy#WARN}
+ * @param risks what to do about a risk that has not been accepted; default {@link RiskPolicy#REFUSE}
  * @param acceptedRisks the accepted risks, each an id or {@code id:subject}; default none
  */
 public record NemconConfig(
@@ -123,7 +122,6 @@ public record NemconConfig(
         endpoints = List.copyOf(endpoints);
         readFrom = List.copyOf(readFrom);
         acceptedRisks = List.copyOf(acceptedRisks);
-        AcceptedRisks.requireKnownIds(acceptedRisks);
         if (!endpoints.isEmpty() && folder != null) {
             throw new IllegalArgumentException(
                     "set either the endpoints of a group or the folder of an embedded ledger, but not both");
@@ -189,7 +187,7 @@ public record NemconConfig(
                 metrics,
                 decidedBy,
                 secretFile,
-                RiskPolicy.WARN,
+                RiskPolicy.REFUSE,
                 List.of());
     }
 
@@ -402,10 +400,7 @@ public record NemconConfig(
         return with(draft -> draft.decidedBy = who);
     }
 
-    /**
-     * Sets what to do about a set-up or a statement with which data can go wrong. Default: {@link RiskPolicy#WARN}.
-     * New applications should use {@link RiskPolicy#REFUSE}.
-     */
+    /** Sets what to do about a set-up or a statement with which data can go wrong. Default: {@link RiskPolicy#REFUSE}. */
     public NemconConfig risks(RiskPolicy policy) {
         return with(draft -> draft.risks = policy);
     }

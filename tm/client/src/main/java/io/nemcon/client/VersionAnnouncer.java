@@ -91,7 +91,7 @@ final class VersionAnnouncer implements Lines {
     private static int rank(Risk risk) {
         return switch (risk.status()) {
             case OPEN, REFUSED -> 0;
-            case NOT_CHECKED -> 1;
+            case NOT_CHECKED, NOTE -> 1;
             case ACCEPTED -> 2;
         };
     }

@@ -444,6 +444,7 @@ public final class NemconDataSourceBuilder {
         registrar.onRetire(name, built::close);
         access.started();
         found.withdraw(RiskKind.UNFORCED_COMMITS, NOT_STARTED);
+        risks.expectResource(name.toString());
         risks.log().resourceOpened(name.toString(), description);
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());

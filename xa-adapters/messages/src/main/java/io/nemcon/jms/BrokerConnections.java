@@ -1,6 +1,7 @@
 package io.nemcon.jms;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.Connection;
@@ -24,6 +25,7 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
     private final ResourceName name;
     private final TransactionManager transactions;
     private final SessionChecks checks;
+    private final RiskRegistry risks;
     private final IdentifiedConnections identified = new IdentifiedConnections();
     private boolean transactionRequired;
     private volatile @Nullable ConnectionFactory ordinary;
@@ -36,6 +38,8 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
         this.name = name;
         this.transactions = nemcon.transactionManager();
         this.checks = new SessionChecks(name, new MessageRisks(nemcon));
+        this.risks = RiskRegistry.of(nemcon.risks());
+        risks.expectResource(name.value());
     }
 
     void setTransactionRequired(boolean required) {
@@ -132,6 +136,7 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
     public void stop() {
         super.stop();
         identified.close();
+        risks.resourceClosed(name.value());
     }
 
     /** The broker's own contexts would not take part in transactions. */

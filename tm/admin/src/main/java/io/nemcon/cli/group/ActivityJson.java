@@ -73,7 +73,7 @@ public final class ActivityJson {
             @Doc("What it concerns, in at most 100 characters; null for the whole application.") @Nullable
             String subject,
 
-            @Doc("open, refused, not-checked or accepted. Later releases may add others.")
+            @Doc("open, refused, not-checked, note or accepted. Later releases may add others.")
             String status) {
 
         static ApplicationRisk of(RiskReport.Entry entry) {

@@ -66,7 +66,7 @@ final class RiskTable {
     private static Urgency urgencyOf(ApplicationRisk risk) {
         return switch (risk.status()) {
             case "accepted" -> Urgency.NONE;
-            case "not-checked" -> Urgency.UNKNOWN;
+            case "not-checked", "note" -> Urgency.UNKNOWN;
             default -> Urgency.NEEDS_ATTENTION;
         };
     }

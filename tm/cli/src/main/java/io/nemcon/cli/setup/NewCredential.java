@@ -93,8 +93,7 @@ final class NewCredential {
         String folder = setup.kubernetes() ? KubernetesObjects.MOUNT : "";
         return Quoting.property("nemcon.group", setup.addresses())
                 + Quoting.property("nemcon.trust", folder + NodeFolder.TRUST)
-                + Quoting.property("nemcon.secret-file", folder + name + ".secret")
-                + Quoting.property("nemcon.risks", "refuse");
+                + Quoting.property("nemcon.secret-file", folder + name + ".secret");
     }
 
     /** Its paths are relative, so the folder can be used as {@code ~/.config/nemcon} on any machine. */

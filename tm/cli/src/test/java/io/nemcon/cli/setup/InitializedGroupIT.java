@@ -131,7 +131,7 @@ class InitializedGroupIT {
         Map<String, String> spring = TextFile.properties(folder.resolve("application.properties"), repeated -> {});
         String reference = Files.readString(Path.of("../../docs/reference/settings.md")); // generated from the starter
         assertThat(spring.keySet()).allMatch(key -> reference.contains("| `" + key + "` |"));
-        assertThat(spring).containsEntry("nemcon.risks", "refuse");
+        assertThat(spring).doesNotContainKey("nemcon.risks");
 
         try (Nemcon nemcon = Nemcon.open(NemconConfig.group(spring.get("nemcon.group"))
                 .risks(RiskPolicy.REFUSE)

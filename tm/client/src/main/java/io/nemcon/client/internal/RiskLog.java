@@ -86,7 +86,10 @@ public final class RiskLog {
             lines.add(deferred || !risk.needsAttention() ? risk.message() : "risk " + risk.key() + " (see above)");
         }
         if (!anyRisk) {
-            lines.add(found.isEmpty() ? "no risks found" : "no other risks found");
+            lines.add(
+                    found.stream().allMatch(risk -> risk.status() == Risk.Status.NOTE)
+                            ? "no risks found"
+                            : "no other risks found");
         }
         String summary = String.join(System.lineSeparator() + "    ", lines);
         if ((anyRisk && deferred) || !problems.isEmpty()) {
@@ -98,11 +101,18 @@ public final class RiskLog {
         deferred = false;
     }
 
+    void unknownAcceptedId(String id) {
+        LOG.warn(
+                "the accepted risks name '{}', which is not the id of a risk and accepts nothing; docs/reference/risks.md"
+                        + " lists the ids",
+                id);
+    }
+
     synchronized void found(Risk risk) {
         if (deferred) {
             return;
         }
-        if (risk.needsAttention()) {
+        if (risk.needsAttention() || (summarized && risk.status() == Risk.Status.NOTE)) {
             LOG.warn("{}", risk.message());
         } else if (summarized) {
             LOG.info("{}", risk.message());

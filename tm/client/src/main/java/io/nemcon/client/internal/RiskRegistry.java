@@ -11,6 +11,7 @@ import java.sql.SQLNonTransientException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * is logged once, so callers need no flags of their own. Thread-safe.
  *
  * <p>A subject is short, stable and free of secrets, commas and spaces, because users write it in their configuration.
- * A detail says what was found, and names the setting or statement that cures it. The kind adds the rest.
+ * A detail has at most two sentences, which say what was found and what cures it. The kind adds a third.
  */
 public final class RiskRegistry implements Risks {
     /** Limit of listed subjects of one kind and status. Further ones are still refused, but neither listed nor logged. */
@@ -36,6 +37,8 @@ public final class RiskRegistry implements Risks {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     /** The refused risks that stop new branches, by resource. */
     private final Map<String, Map<RiskKind, Risk>> blocking = new ConcurrentHashMap<>();
+    /** The names of the databases and brokers that transactions can use. */
+    private final Set<String> resources = ConcurrentHashMap.newKeySet();
     /** Replaced under the lock, and never changed. */
     private volatile Map<Key, Risk> risks = Map.of();
 
@@ -44,6 +47,7 @@ public final class RiskRegistry implements Risks {
         this.policy = policy;
         this.accepted = new AcceptedRisks(accepted);
         this.ledgerInMemory = ledgerInMemory;
+        this.accepted.unknownIds().forEach(log::unknownAcceptedId);
     }
 
     /** Returns the registry behind a client's risks. For any other implementation it returns a new one that warns. */
@@ -71,9 +75,19 @@ public final class RiskRegistry implements Risks {
         return writes;
     }
 
+    /** Counts a database or broker that transactions can use, until it is {@linkplain #resourceClosed closed}. */
+    public void expectResource(String resource) {
+        resources.add(resource);
+    }
+
+    /** Whether the application has more than one database or broker that transactions can use. Cheap. */
+    public boolean hasSeveralResources() {
+        return resources.size() > 1;
+    }
+
     /** Whether this risk would be refused. */
     public boolean refuses(RiskKind kind, String subject) {
-        return policy == RiskPolicy.REFUSE && statusOf(kind, subject) == Status.REFUSED;
+        return statusOf(kind, subject) == Status.REFUSED;
     }
 
     /** Whether the configuration accepts this risk. */
@@ -185,6 +199,7 @@ public final class RiskRegistry implements Risks {
 
     /** Removes the risks of a resource that this process no longer uses. */
     public void resourceClosed(String resource) {
+        resources.remove(resource);
         log.resourceClosed(resource);
         for (Risk risk : list()) {
             if (risk.subject().equals(resource) || risk.subject().startsWith(resource + ":")) {
@@ -217,7 +232,10 @@ public final class RiskRegistry implements Risks {
         if (accepted.contains(kind, subject)) {
             return Status.ACCEPTED;
         }
-        if (policy == RiskPolicy.WARN || kind.isOnlyReported()) {
+        if (kind.isNote()) {
+            return Status.NOTE;
+        }
+        if (policy == RiskPolicy.WARN) {
             return Status.OPEN;
         }
         return ledgerInMemory && kind.needsCrash() ? Status.ACCEPTED : Status.REFUSED;

@@ -11,17 +11,16 @@ import java.util.Locale;
 public record Risk(RiskKind kind, String subject, String detail, Status status) {
     /** What the client does about a risk. */
     public enum Status {
-        /**
-         * The application goes on with it, because the policy is {@link RiskPolicy#WARN}, or its kind is {@linkplain
-         * RiskKind#isOnlyReported only reported}.
-         */
+        /** The application goes on with it, because the policy is {@link RiskPolicy#WARN}. */
         OPEN,
         /** What it concerns is stopped, because the policy is {@link RiskPolicy#REFUSE}. */
         REFUSED,
         /** The configuration accepts it. */
         ACCEPTED,
         /** The check could not run, so the risk may or may not exist. */
-        NOT_CHECKED;
+        NOT_CHECKED,
+        /** Its kind is only a {@linkplain RiskKind#isNote note}, which stops nothing. */
+        NOTE;
 
         /** The name in JSON and in metrics, such as {@code not-checked}. */
         public String label() {
@@ -44,17 +43,18 @@ public record Risk(RiskKind kind, String subject, String detail, Status status) 
         return status == Status.OPEN || status == Status.REFUSED;
     }
 
-    /** Describes it for a log or an exception, with its consequence and remedy. */
+    /** Describes it for a log or an exception, with its remedy. */
     public String message() {
         String found = detail.endsWith(".") ? detail : detail + ".";
         return switch (status) {
             case NOT_CHECKED -> "not checked for " + key() + ": " + found;
             case ACCEPTED -> "accepted risk " + key();
+            case NOTE -> "note " + key() + ": " + found + " " + kind.remedy();
             case OPEN, REFUSED ->
                 (status == Status.OPEN ? "risk " : "refused risk ") + key() + ": " + found + " "
-                        + kind.consequence() + " " + kind.remedy() + " To go on as it is, add '" + key()
-                        + "' to nemcon.accepted-risks (NemconConfig.acceptedRisks); see docs/reference/risks.md#"
-                        + id();
+                        + kind.remedy().replaceFirst("\\.$", "") + "; to go on as it is, add '" + key()
+                        + "' to nemcon.accepted-risks (NemconConfig.acceptedRisks, docs/reference/risks.md#" + id()
+                        + ").";
         };
     }
 }

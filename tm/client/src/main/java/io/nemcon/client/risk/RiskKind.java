@@ -106,8 +106,7 @@ public enum RiskKind {
     LIBRARY_COMMIT(
             "Code has called `commit()` on a connection of a transaction and has ignored the refusal, so that"
                     + " it does not know that its work commits later.",
-            "Let that code join the transaction, or call it before or after the transaction. In a method with the "
-                    + "propagation `NOT_SUPPORTED`, its writes are the risk `independent-write`."),
+            "Let that code join the transaction, or call it before or after the transaction."),
     /** {@code unguarded-write} */
     UNGUARDED_WRITE(
             "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
@@ -117,8 +116,7 @@ public enum RiskKind {
     LOCK_RELEASED_EARLY(
             "A lock ends before the write that it guards has committed, so that its next holder reads old "
                     + "data and an update is lost.",
-            "Take a row lock inside a transaction. Take any other lock before the transaction begins, or "
-                    + "replace it with `@TransactionLock` or `LockingTransaction.lock`."),
+            "Replace the lock with `@TransactionLock` or `LockingTransaction.lock`, which lasts until the commit."),
     // Statements
 
     /** {@code non-transactional-table} */
@@ -166,6 +164,11 @@ public enum RiskKind {
             "The ledger is in memory, so that a crash during a commit leaves prepared branches whose outcome "
                     + "nobody knows.",
             "Use a group or an embedded ledger in a folder, except in tests."),
+    /** {@code ephemeral-ledger} */
+    EPHEMERAL_LEDGER(
+            "The ledger's folder is on a file system that ends with its container or machine, so that a crash during "
+                    + "a commit can leave prepared branches for an operator to finish.",
+            "Put the folder on a persistent volume, or use a group."),
     /** {@code changed-group} */
     CHANGED_GROUP(
             "The nodes now belong to another group, which does not know the earlier transactions and may give out"
@@ -176,8 +179,7 @@ public enum RiskKind {
     RESOURCE_WITHOUT_AGENT(
             "No agent in this process recovers an enlisted `XAResource`, so that after a crash its branch stays "
                     + "in doubt with its locks or messages.",
-            "Register an `XaRecoverableResource` for it at start-up. If a standalone agent recovers it, accept "
-                    + "the risk."),
+            "Register an `XaRecoverableResource` for it at start-up, unless a standalone agent recovers it."),
     // Database servers
 
     /** {@code unforced-commits} */
@@ -248,14 +250,12 @@ public enum RiskKind {
     IGNORED_FAILED_CALL(
             "A transaction commits although one of its calls of a service has failed, so that the service's half "
                     + "is missing.",
-            "Let the failure roll the transaction back. If the fallback is complete without that service, accept "
-                    + "the risk for its name."),
+            "Let the failure roll the transaction back."),
     /** {@code shared-database} */
     SHARED_DATABASE(
             "Two processes of one transaction use the same database, each with its own connection, so that an"
                     + " `UPDATE` of one misses a row that the other has inserted.",
-            "Let only one service use each table in a transaction. Nemcon does not see the tables, so accept "
-                    + "the risk if they are separate."),
+            "Give each service a database of its own, or do the work in one service."),
     /** {@code older-release} */
     OLDER_RELEASE(
             "A service or group of an earlier release takes part, which cannot refuse a repeated call or passes "
@@ -314,17 +314,24 @@ public enum RiskKind {
         return consequence;
     }
 
-    /** What to do about it. */
+    /** One sentence on what to do about it. */
     public String remedy() {
         return remedy;
     }
 
-    /**
-     * Whether this risk is reported under every policy, and never refused. It shows only when the work that it
-     * concerns has ended, and to stop later work would not undo that.
-     */
-    public boolean isOnlyReported() {
-        return this == PARTIAL_COMMIT || this == UNFINISHED_TRANSACTION;
+    /** Whether this kind only weakens detection or availability, so that it is listed and never refused. */
+    public boolean isNote() {
+        return switch (this) {
+            case EPHEMERAL_LEDGER,
+                    IN_MEMORY_LEDGER,
+                    MISSING_COMMIT_MARKERS,
+                    PARTIAL_COMMIT,
+                    RESOURCE_WITHOUT_AGENT,
+                    UNFINISHED_TRANSACTION,
+                    UNNOTICED_RESTORE,
+                    UNSAFE_LAST_RESOURCE -> true;
+            default -> false;
+        };
     }
 
     /** Whether data goes wrong only after a crash, failover or restore. A ledger in memory accepts these risks. */

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RiskRegistryTest {
     // The page's test looks for tests that provoke each kind, so these are not named as constants.
@@ -113,6 +114,35 @@ class RiskRegistryTest {
 
             assertThatThrownBy(nemcon.transactionManager()::begin).hasCauseInstanceOf(RiskRefusedException.class);
         }
+    }
+
+    @Test
+    void risksAreRefusedByDefaultAndAnUnknownIdAcceptsNothing() {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory().acceptedRisks("undeclared", "lost-update:item"))) {
+            assertThatThrownBy(() -> RiskRegistry.of(nemcon.risks()).check(CALL, "mail", "a call"))
+                    .isInstanceOf(RiskRefusedException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(RiskKind.class)
+    void aNoteStopsNothingAndEveryOtherKindIsRefused(RiskKind kind) {
+        Risk risk = refusing().report(kind, "orders", "Something is wrong");
+
+        assertThat(risk.status()).isEqualTo(kind.isNote() ? Status.NOTE : Status.REFUSED);
+        assertThat(risk.needsAttention()).isEqualTo(!kind.isNote());
+    }
+
+    @Test
+    void aResourceCountsOnceAndUntilItIsClosed() {
+        RiskRegistry risks = refusing();
+        risks.expectResource("orders");
+        risks.expectResource("orders");
+        assertThat(risks.hasSeveralResources()).isFalse();
+        risks.expectResource("stock");
+        assertThat(risks.hasSeveralResources()).isTrue();
+        risks.resourceClosed("stock");
+        assertThat(risks.hasSeveralResources()).isFalse();
     }
 
     @Test

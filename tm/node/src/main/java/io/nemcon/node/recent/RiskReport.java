@@ -28,7 +28,7 @@ public record RiskReport(List<Entry> entries, int omitted) {
      * One risk. Its texts come from applications, so they are shortened and freed of control characters.
      *
      * @param subject empty if it concerns the whole application
-     * @param status {@code open}, {@code refused}, {@code not-checked} or {@code accepted}
+     * @param status {@code open}, {@code refused}, {@code not-checked}, {@code note} or {@code accepted}
      */
     public record Entry(String id, String subject, String status) {
         public Entry {

@@ -4,11 +4,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
-import io.nemcon.spring.boot.code.ApplicationPackages;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -16,15 +13,15 @@ import org.springframework.util.ClassUtils;
 /** Reports the risks that the properties show. It is created after the client, and before any database is opened. */
 final class ConfigurationRisks {
     private static final String TEST_SUPPORT = "org.springframework.test.context.TestContext";
-    private static final List<String> TEST_FRAMEWORKS =
-            List.of("org.springframework.test.context.", "org.junit.", "org.testng.", "io.cucumber.", "io.kotest.");
 
     ConfigurationRisks(
             Nemcon nemcon,
             NemconProperties properties,
             Environment environment,
             ConfigurableListableBeanFactory beans) {
-        if (properties.getRisks() == RiskPolicy.REFUSE && nemcon.risks().policy() != RiskPolicy.REFUSE) {
+        if (environment.containsProperty("nemcon.risks")
+                && properties.getRisks() == RiskPolicy.REFUSE
+                && nemcon.risks().policy() != RiskPolicy.REFUSE) {
             throw new UnsafeBeanException(
                     "nemcon.risks is refuse, but the application's own Nemcon bean only warns of risks.",
                     "Open that bean with NemconConfig.risks(RiskPolicy.REFUSE), or remove it.");
@@ -41,20 +38,7 @@ final class ConfigurationRisks {
                 && nemcon.agentPort().ledgerFolder().isEmpty();
         if (inMemory && !ClassUtils.isPresent(TEST_SUPPORT, beans.getBeanClassLoader())) {
             risks.report(RiskKind.IN_MEMORY_LEDGER, "", "the ledger is in memory, and this is not a test");
-        } else if (inMemory && !isAnyTestRunning()) {
-            risks.notChecked(
-                    RiskKind.IN_MEMORY_LEDGER,
-                    "",
-                    "the ledger is in memory, and Spring's test library is on the class path, but no known test"
-                            + " framework is running. Unless this is a test, remove nemcon.in-memory");
         }
         risks.requireNoneRefused();
-    }
-
-    /** A test may start its application on another thread. */
-    private static boolean isAnyTestRunning() {
-        return Thread.getAllStackTraces().values().stream()
-                .flatMap(Stream::of)
-                .anyMatch(frame -> ApplicationPackages.startsWithAny(frame.getClassName(), TEST_FRAMEWORKS));
     }
 }

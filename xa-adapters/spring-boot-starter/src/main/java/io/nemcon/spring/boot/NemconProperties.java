@@ -96,10 +96,10 @@ public class NemconProperties {
     private OwnManagers transactionManagers = OwnManagers.SEPARATE;
 
     /**
-     * Whether a set-up or a statement with which data can go wrong is only reported (warn), or is also stopped
-     * (refuse). New applications should refuse.
+     * Whether a set-up or a statement with which data can go wrong is stopped (refuse), or is only reported
+     * (warn), which shows all findings in a first run.
      */
-    private RiskPolicy risks = RiskPolicy.WARN;
+    private RiskPolicy risks = RiskPolicy.REFUSE;
 
     /** Risks that are neither refused nor logged as warnings. Each is an id, or id:subject. */
     private List<String> acceptedRisks = new ArrayList<>();

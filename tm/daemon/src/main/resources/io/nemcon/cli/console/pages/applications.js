@@ -15,6 +15,7 @@ const STATUSES = new Map([
     ["refused", { level: "bad", text: "Refused" }],
     ["open", { level: "warn", text: "Open" }],
     ["not-checked", { level: "off", text: "Not checked" }],
+    ["note", { level: "off", text: "Noted" }],
     ["accepted", { level: "ok", text: "Accepted" }],
 ]);
 

@@ -2,7 +2,6 @@ package io.nemcon.demo.sample.services;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.demo.sample.stage.SampleConfig;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.fixtures.process.RecordFile;
@@ -42,8 +41,7 @@ public final class ServiceProcess {
         NemconConfig group = NemconConfig.group(config.endpoints())
                 .name(config.name())
                 .sessionTtl(SESSION_TTL)
-                .transactionTimeout(TRANSACTION_TIMEOUT)
-                .risks(RiskPolicy.REFUSE);
+                .transactionTimeout(TRANSACTION_TIMEOUT);
         try (Nemcon nemcon = Nemcon.open(group);
                 NemconDataSource database = HttpService.dataSource(nemcon, config.login());
                 HttpService service = start(kind, nemcon, database, config)) {

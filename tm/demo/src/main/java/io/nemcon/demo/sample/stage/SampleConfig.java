@@ -2,7 +2,6 @@ package io.nemcon.demo.sample.stage;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.harness.database.BankLogin;
 import java.time.Duration;
 
@@ -24,7 +23,6 @@ public record SampleConfig(String name, String endpoints, BankLogin login, Strin
         return Nemcon.open(NemconConfig.group(endpoints)
                 .name(name)
                 .sessionTtl(sessionTtl)
-                .transactionTimeout(TRANSACTION_TIMEOUT)
-                .risks(RiskPolicy.REFUSE));
+                .transactionTimeout(TRANSACTION_TIMEOUT));
     }
 }

@@ -29,8 +29,7 @@ class RisksPageTest {
     private static final Pattern ENTRY = Pattern.compile("(?m)^    (?:// (.+)|([A-Z_]+)\\()");
 
     private static final Pattern USE = Pattern.compile("RiskKind\\.([A-Z_]{2,})\\b");
-    private static final String ONLY_REPORTED =
-            " **This risk is only reported, also with `refuse`,** because it shows when it is too late to refuse.";
+    private static final String NOTE = " **This is a note, which stops nothing.**";
     private static final int LINE_LENGTH_MAX = 120;
 
     @Test
@@ -43,8 +42,8 @@ class RisksPageTest {
             } else {
                 RiskKind kind = RiskKind.valueOf(entry.group(2));
                 list.append("\n### ").append(kind.id()).append("\n\n");
-                list.append(wrapped(kind.consequence() + (kind.isOnlyReported() ? ONLY_REPORTED : "") + " **Remedy:** "
-                        + kind.remedy()));
+                list.append(
+                        wrapped(kind.consequence() + (kind.isNote() ? NOTE : "") + " **Remedy:** " + kind.remedy()));
             }
         }
         String page = Files.readString(PAGE)

@@ -14,9 +14,9 @@ final class RiskRefusedAnalyzer extends AbstractFailureAnalyzer<RiskRefusedExcep
     protected FailureAnalysis analyze(Throwable rootFailure, RiskRefusedException refused) {
         Risk risk = refused.risk();
         return new FailureAnalysis(
-                "nemcon.risks is refuse, and Nemcon has found the risk " + risk.key() + ": " + risk.detail()
-                        + System.lineSeparator() + risk.kind().consequence(),
-                risk.kind().remedy() + " To start as it is, add '" + risk.key() + "' to nemcon.accepted-risks.",
+                "Nemcon has refused the risk " + risk.key() + ": " + risk.detail(),
+                risk.kind().remedy().replaceFirst("\\.$", "") + "; to start as it is, add '" + risk.key()
+                        + "' to nemcon.accepted-risks.",
                 refused);
     }
 }
