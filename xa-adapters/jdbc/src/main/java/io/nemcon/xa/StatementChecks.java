@@ -3,7 +3,6 @@ package io.nemcon.xa;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.xa.handle.CatalogChecks;
-import io.nemcon.xa.handle.RecentUpdates;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class StatementChecks {
 
     private final AdapterSettings settings;
-    private final RecentUpdates recentUpdates = new RecentUpdates();
 
     /** Null until a connection has told which database this is. */
     private volatile @Nullable CatalogChecks catalog;
@@ -32,7 +30,7 @@ final class StatementChecks {
         if (branch instanceof TwoPhaseBranch checked) {
             StatementRisks risks = new StatementRisks(
                     RiskRegistry.of(settings.risks()), settings.name().value(), context);
-            checked.checkStatements(risks, checksOf(connection, risks), recentUpdates);
+            checked.checkStatements(risks, checksOf(connection, risks));
         }
     }
 

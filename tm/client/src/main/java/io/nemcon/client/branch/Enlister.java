@@ -37,12 +37,6 @@ public interface Enlister {
     default void beforeUnenlistedWrite(String resource) throws SQLException {}
 
     /**
-     * Called when a statement of a connection that is part of no transaction was refused as a risk. A transaction of
-     * the calling thread can then only roll back.
-     */
-    default void onRefusedStatement(SQLException refusal) {}
-
-    /**
      * Whether last resource commit is enabled, so that one branch that cannot be prepared may share a transaction with
      * others.
      */
@@ -86,11 +80,6 @@ public interface Enlister {
          * @throws SQLException if the write is a risk that is refused. The transaction can then only roll back
          */
         default void beforeChange() throws SQLException {}
-
-        /** Whether {@link #beforeChange} has let a statement of any branch of the transaction pass. Cheap. */
-        default boolean hasChanges() {
-            return false;
-        }
 
         /** Returns the isolation level and access mode with which the branch has to begin. */
         default BranchSettings settings() {

@@ -143,7 +143,7 @@ public class NemconTransaction implements Transaction {
 
     /** Called at the timeout. A thread that was only slow ends its transaction soon, and so learns of the rollback. */
     void reportIfLeftOpen() {
-        if (!context.hasChanges()) {
+        if (!context.hasChanges) {
             return;
         }
         environment
@@ -652,11 +652,6 @@ public class NemconTransaction implements Transaction {
                 throw refused;
             }
             hasChanges = true;
-        }
-
-        @Override
-        public boolean hasChanges() {
-            return hasChanges;
         }
 
         @Override

@@ -49,14 +49,6 @@ record ThreadEnlister(
     }
 
     @Override
-    public void onRefusedStatement(SQLException refusal) {
-        NemconTransaction current = threadTransactions.current();
-        if (current != null && !current.isCompleted()) {
-            current.onRefusedWrite(refusal);
-        }
-    }
-
-    @Override
     public void closed(ResourceName resource) {
         lastResources.closed(resource);
         risks.resourceClosed(resource.value());

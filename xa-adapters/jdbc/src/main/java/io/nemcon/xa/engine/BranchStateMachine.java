@@ -383,7 +383,6 @@ public class BranchStateMachine implements Branch {
 
     @Override
     public BranchEnd rollback() {
-        connection.beforeRollback();
         if (end != null) {
             return end;
         }
@@ -404,7 +403,6 @@ public class BranchStateMachine implements Branch {
 
     /** Rolls back over the branch's own connection. If that is not acknowledged, discards it and returns false. */
     private boolean rolledBackHere() {
-        connection.beforeRollback();
         try {
             connection.stopWork();
             transaction.rollback();

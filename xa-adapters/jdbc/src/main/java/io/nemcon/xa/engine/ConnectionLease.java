@@ -42,9 +42,6 @@ public interface ConnectionLease {
         return Optional.empty();
     }
 
-    /** Called before the work is rolled back, also if it had been about to commit. */
-    default void beforeRollback() {}
-
     /**
      * Gives the connection back to its pool if it is sound, and otherwise discards it.
      *

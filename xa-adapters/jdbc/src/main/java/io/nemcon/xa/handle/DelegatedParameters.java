@@ -20,7 +20,6 @@ import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
-import org.jspecify.annotations.Nullable;
 
 /** Forwards the methods of a prepared statement that set and describe its parameters. */
 interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
@@ -28,13 +27,9 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     PreparedStatement delegate() throws SQLException;
 
-    /** Called when a parameter has been set to null, or to a value that can be a key or a time. */
-    void onParameter(int index, @Nullable Object value);
-
     @Override
     default void setNull(int index, int type) throws SQLException {
         delegate().setNull(index, type);
-        onParameter(index, null);
     }
 
     @Override
@@ -50,19 +45,16 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setShort(int index, short value) throws SQLException {
         delegate().setShort(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setInt(int index, int value) throws SQLException {
         delegate().setInt(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setLong(int index, long value) throws SQLException {
         delegate().setLong(index, value);
-        onParameter(index, value);
     }
 
     @Override
@@ -78,37 +70,31 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setBigDecimal(int index, BigDecimal value) throws SQLException {
         delegate().setBigDecimal(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setString(int index, String value) throws SQLException {
         delegate().setString(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setBytes(int index, byte[] value) throws SQLException {
         delegate().setBytes(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setDate(int index, Date value) throws SQLException {
         delegate().setDate(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setTime(int index, Time value) throws SQLException {
         delegate().setTime(index, value);
-        onParameter(index, value);
     }
 
     @Override
     default void setTimestamp(int index, Timestamp value) throws SQLException {
         delegate().setTimestamp(index, value);
-        onParameter(index, value);
     }
 
     @Override
@@ -128,6 +114,11 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     }
 
     @Override
+    default void addBatch() throws SQLException {
+        delegate().addBatch();
+    }
+
+    @Override
     default void clearParameters() throws SQLException {
         delegate().clearParameters();
     }
@@ -135,13 +126,11 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setObject(int index, Object value, int type) throws SQLException {
         delegate().setObject(index, value, type);
-        onParameter(index, value);
     }
 
     @Override
     default void setObject(int index, Object value) throws SQLException {
         delegate().setObject(index, value);
-        onParameter(index, value);
     }
 
     @Override
@@ -177,25 +166,21 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setDate(int index, Date value, Calendar calendar) throws SQLException {
         delegate().setDate(index, value, calendar);
-        onParameter(index, value);
     }
 
     @Override
     default void setTime(int index, Time value, Calendar calendar) throws SQLException {
         delegate().setTime(index, value, calendar);
-        onParameter(index, value);
     }
 
     @Override
     default void setTimestamp(int index, Timestamp value, Calendar calendar) throws SQLException {
         delegate().setTimestamp(index, value, calendar);
-        onParameter(index, value);
     }
 
     @Override
     default void setNull(int index, int type, String typeName) throws SQLException {
         delegate().setNull(index, type, typeName);
-        onParameter(index, null);
     }
 
     @Override
@@ -216,7 +201,6 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setNString(int index, String value) throws SQLException {
         delegate().setNString(index, value);
-        onParameter(index, value);
     }
 
     @Override
@@ -252,7 +236,6 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setObject(int index, Object value, int type, int scaleOrLength) throws SQLException {
         delegate().setObject(index, value, type, scaleOrLength);
-        onParameter(index, value);
     }
 
     @Override
@@ -308,12 +291,10 @@ interface DelegatedParameters extends DelegatedStatement, PreparedStatement {
     @Override
     default void setObject(int index, Object value, SQLType type, int scaleOrLength) throws SQLException {
         delegate().setObject(index, value, type, scaleOrLength);
-        onParameter(index, value);
     }
 
     @Override
     default void setObject(int index, Object value, SQLType type) throws SQLException {
         delegate().setObject(index, value, type);
-        onParameter(index, value);
     }
 }

@@ -23,7 +23,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     private static final String NOT_ONES_OWN = "; if a library makes this call, run the library outside the"
             + " transaction, with @Transactional(NOT_SUPPORTED), or TransactionManager.suspend() and resume(). Its writes"
-            + " then survive a rollback, which is the risk independent-write. In your own code, remove the call";
+            + " then survive a rollback. In your own code, remove the call";
 
     private volatile WorkGate gate;
     private volatile Connection target;
@@ -187,15 +187,13 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private Savepoint savepoint(WorkGate.Work set) throws SQLException {
         gate.keepConnection();
         gate.requireAllowed("SAVEPOINT"); // as if it were a statement, for whoever listens
-        Savepoint savepoint = (Savepoint) Objects.requireNonNull(gate.run(true, set));
-        gate.onSavepoint(savepoint);
-        return savepoint;
+        return (Savepoint) Objects.requireNonNull(gate.run(true, set));
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
         run(true, () -> target.rollback(savepoint));
-        gate.rolledBackTo(savepoint);
+        gate.rolledBackToSavepoint();
     }
 
     @Override

@@ -10,29 +10,8 @@ final class EnlistedPreparedStatement extends EnlistedStatement<PreparedStatemen
 
     private static final TextCache<SqlText> TEXTS = new TextCache<>(SqlText::of);
 
-    private final RowAccess access;
-
     EnlistedPreparedStatement(EnlistedConnection handle, PreparedStatement target, String sql) {
         super(handle, target, TEXTS.get(sql));
-        this.access = RowAccess.of(sql);
-    }
-
-    @Override
-    RowAccess accessOf(SqlText text) {
-        return text.sql().equals(kept().sql()) ? access : super.accessOf(text);
-    }
-
-    @Override
-    public void onParameter(int index, @Nullable Object value) {
-        if (access.needsParameters()) {
-            rows.parameters.set(index, value);
-        }
-    }
-
-    @Override
-    public void addBatch() throws SQLException {
-        delegate().addBatch();
-        rows.addBatch(handle.gate(), access);
     }
 
     @Override

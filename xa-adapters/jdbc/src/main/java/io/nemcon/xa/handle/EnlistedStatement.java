@@ -1,11 +1,9 @@
 package io.nemcon.xa.handle;
 
-import io.nemcon.xa.handle.LostUpdates.Write;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +20,6 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     /** What the application knows this statement as: itself, or the proxy that makes it callable. */
     private Statement visible = this;
-
-    final StatementRows rows = new StatementRows();
 
     EnlistedStatement(EnlistedConnection handle, S target, SqlText prepared) {
         super(handle, target);
@@ -78,16 +74,12 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @Override
     public int getUpdateCount() throws SQLException {
-        int count = delegate().getUpdateCount();
-        rows.onUpdateCount(handle.gate(), count);
-        return count;
+        return delegate().getUpdateCount();
     }
 
     @Override
     public long getLargeUpdateCount() throws SQLException {
-        long count = delegate().getLargeUpdateCount();
-        rows.onUpdateCount(handle.gate(), count);
-        return count;
+        return delegate().getLargeUpdateCount();
     }
 
     @Override
@@ -108,13 +100,11 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
         handle.gate().beforeChange(added); // Only one of the batch's texts is kept until it runs.
         kept = kept.mayEnd() ? kept : added;
         target.addBatch(sql);
-        rows.addBatch(handle.gate(), RowAccess.of(sql));
     }
 
     @Override
     public void clearBatch() throws SQLException {
         delegate().clearBatch();
-        rows.takeBatch();
     }
 
     @Override
@@ -184,18 +174,12 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @Override
     public int[] executeBatch() throws SQLException {
-        List<@Nullable Write> batch = rows.takeBatch();
-        int[] counts = runInGate(kept.thatWrites(), target::executeBatch);
-        StatementRows.afterBatch(handle.gate(), batch, at -> at < counts.length ? counts[at] : 0);
-        return counts;
+        return run(kept.thatWrites(), target::executeBatch);
     }
 
     @Override
     public long[] executeLargeBatch() throws SQLException {
-        List<@Nullable Write> batch = rows.takeBatch();
-        long[] counts = runInGate(kept.thatWrites(), target::executeLargeBatch);
-        StatementRows.afterBatch(handle.gate(), batch, at -> at < counts.length ? counts[at] : 0);
-        return counts;
+        return run(kept.thatWrites(), target::executeLargeBatch);
     }
 
     private SqlText allowed(String sql) throws SQLException {
@@ -204,28 +188,15 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
         return SqlText.of(sql);
     }
 
-    /** What the text means for lost updates. */
-    RowAccess accessOf(SqlText text) {
-        return RowAccess.of(text.sql());
-    }
-
-    final <R> R run(SqlText text, Call<R> call) throws SQLException {
-        R result = runInGate(text, call);
-        rows.afterStatement(handle.gate(), text, accessOf(text), result);
-        return result;
-    }
-
     @SuppressWarnings("unchecked") // the gate returns what the call does
-    private <R> R runInGate(SqlText text, Call<R> call) throws SQLException {
+    final <R> R run(SqlText text, Call<R> call) throws SQLException {
         handle.requireUsable();
         return (R) Objects.requireNonNull(handle.gate().execute(target, text, call::run));
     }
 
     final @Nullable ResultSet query(SqlText text, WorkGate.Work query) throws SQLException {
         handle.requireUsable();
-        ResultSet result = (ResultSet) handle.gate().execute(target, text, query);
-        rows.afterStatement(handle.gate(), text, accessOf(text), result);
-        return wrap(result);
+        return wrap((ResultSet) handle.gate().execute(target, text, query));
     }
 
     private @Nullable ResultSet wrap(@Nullable ResultSet result) {

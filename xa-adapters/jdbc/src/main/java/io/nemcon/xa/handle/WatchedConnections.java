@@ -88,18 +88,5 @@ public final class WatchedConnections {
         void beforeWrite() throws SQLException {
             enlister.beforeUnenlistedWrite(resource);
         }
-
-        void beforeAutoCommittedLock() throws SQLException {
-            try {
-                RiskRegistry.of(enlister.risks())
-                        .checkStatement(
-                                RiskKind.LOCK_RELEASED_EARLY,
-                                resource,
-                                "SELECT ... FOR UPDATE runs in auto-commit mode, in which its locks end at once");
-            } catch (SQLException refused) {
-                enlister.onRefusedStatement(refused);
-                throw refused;
-            }
-        }
     }
 }

@@ -1,7 +1,5 @@
 package io.nemcon.xa.handle;
 
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.internal.WriteChecks;
 import io.nemcon.xa.handle.WatchedConnections.Check;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -40,30 +38,20 @@ final class WatchedObject implements InvocationHandler {
     private final @Nullable Object parent;
 
     private boolean preparedChange;
-    private String preparedSql = "";
     private boolean batchedChange;
     private boolean updatable;
 
     /** The statement's latest text, if that changes the schema. */
     private @Nullable String definition;
 
-    /** The handler of the connection, which may be this one. */
-    private final WatchedObject session;
-
-    private LockUse preparedLocks = LockUse.NONE;
-
-    /** Whether the application has begun a transaction on this connection with SQL. */
-    private boolean begunBySql;
-
-    private WatchedObject(Object target, Check check, @Nullable Object parent, @Nullable WatchedObject session) {
-        this.session = session == null ? this : session;
+    private WatchedObject(Object target, Check check, @Nullable Object parent) {
         this.target = target;
         this.check = check;
         this.parent = parent;
     }
 
     static Connection connection(Connection target, Check check) {
-        return (Connection) new WatchedObject(target, check, null, null).proxy(Connection.class);
+        return (Connection) new WatchedObject(target, check, null).proxy(Connection.class);
     }
 
     Object target() {
@@ -73,26 +61,18 @@ final class WatchedObject implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] args) throws Throwable {
         Object first = args == null ? null : args[0];
-        boolean writes = false;
         switch (method.getName()) {
             case "equals" -> {
                 return proxy == first
                         || target.equals(
                                 first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
             }
-            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
-                boolean changesRows = first instanceof String sql ? note(sql) : preparedChange;
-                checkIf(changesRows);
-                writes = changesRows;
-                if (!changesRows) {
-                    checkLocks(first instanceof String sql ? LockUse.of(sql) : preparedLocks);
-                }
-            }
+            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
+                checkIf(first instanceof String sql ? note(sql) : preparedChange);
             case "addBatch" -> batchedChange |= first instanceof String sql ? note(sql) : preparedChange;
             case "clearBatch" -> batchedChange = false;
             case "executeBatch", "executeLargeBatch" -> {
                 checkIf(batchedChange);
-                writes = batchedChange;
                 batchedChange = false;
             }
             case "insertRow", "updateRow", "deleteRow" -> check.beforeWrite();
@@ -101,7 +81,7 @@ final class WatchedObject implements InvocationHandler {
             }
             default -> {}
         }
-        Object result = writes ? forwardWrite(method, args) : forward(method, args);
+        Object result = forward(method, args);
         if (definition != null && method.getName().startsWith("execute")) {
             check.schemaChanges().accept(definition);
         }
@@ -120,42 +100,12 @@ final class WatchedObject implements InvocationHandler {
         }
     }
 
-    /** The cursor of an updatable result set is declared with FOR UPDATE too, and writes its rows itself. */
-    private void checkLocks(LockUse use) throws SQLException {
-        if (use == LockUse.BEGINS || use == LockUse.ENDS) {
-            session.begunBySql = use == LockUse.BEGINS;
-        } else if (use == LockUse.LOCKS_ROWS
-                && !updatable
-                && !session.begunBySql
-                && ((Connection) session.target).getAutoCommit()) {
-            check.beforeAutoCommittedLock();
-        }
-    }
-
     /** A class of the pool's own objects gives those, because not every pool unwraps to them. */
     private @Nullable Object unwrap(Method method, Object @Nullable [] args) throws Throwable {
         if (args != null && args[0] instanceof Class<?> type && !type.isInterface() && type.isInstance(target)) {
             return target;
         }
         return forward(method, args);
-    }
-
-    private @Nullable Object forwardWrite(Method method, Object @Nullable [] args) throws Throwable {
-        if (session.begunBySql || !((Connection) session.target).getAutoCommit()) {
-            return forward(method, args);
-        }
-        WriteChecks writes = RiskRegistry.of(check.enlister().risks()).writes();
-        try {
-            Object result = forward(method, args);
-            writes.afterWrite(
-                    check.resource(), args != null && args[0] instanceof String sql ? sql : preparedSql, true, result);
-            return result;
-        } catch (SQLException failed) {
-            if (!FailedWrites.isDuplicateKey(failed)) {
-                writes.afterFailedAutoCommit(check.resource(), failed);
-            }
-            throw failed;
-        }
     }
 
     private @Nullable Object forward(Method method, Object @Nullable [] args) throws Throwable {
@@ -178,13 +128,9 @@ final class WatchedObject implements InvocationHandler {
         if (!isStatement && type != DatabaseMetaData.class && !(updatable && type == ResultSet.class)) {
             return result;
         }
-        WatchedObject child = new WatchedObject(result, check, proxy, session);
+        WatchedObject child = new WatchedObject(result, check, proxy);
         if (isStatement && args != null) {
             child.preparedChange = args[0] instanceof String sql && child.note(sql);
-            child.preparedSql = args[0] instanceof String sql ? sql : "";
-            if (!child.preparedChange && args[0] instanceof String sql) {
-                child.preparedLocks = LockUse.of(sql);
-            }
             int concurrency = args[0] instanceof String ? 2 : 1;
             child.updatable = args.length > concurrency
                     && args[concurrency] instanceof Integer given

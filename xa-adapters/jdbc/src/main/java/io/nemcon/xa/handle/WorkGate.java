@@ -11,10 +11,8 @@ import io.nemcon.core.protocol.Vote;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -85,20 +83,15 @@ public final class WorkGate {
     /** An isolation level that the branch is known to have at least. */
     private volatile int verifiedIsolation = BranchSettings.DEFAULT_ISOLATION;
 
-    /** This and the next two are set before another thread knows the branch. */
+    /** This and the next are set before another thread knows the branch. */
     private @Nullable StatementRisks risks;
 
     private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
-    private @Nullable LostUpdateRisks lostUpdates;
 
     private final AtomicInteger changes = new AtomicInteger();
-    private final FailedWrites failedWrites = new FailedWrites();
 
     /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
     private volatile @Nullable String refusedCommit;
-
-    /** The message of the refusal, if a lock of the session was released after a write; otherwise null. */
-    private volatile @Nullable String refusedRelease;
 
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
@@ -121,29 +114,13 @@ public final class WorkGate {
     }
 
     /** Has the statements checked for risks. Call it before {@link #newHandle}. */
-    public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks, RecentUpdates recent) {
+    public void checkStatements(StatementRisks ofBranch, CatalogChecks.OfBranch checks) {
         risks = ofBranch;
         catalog = checks;
-        lostUpdates = new LostUpdateRisks(ofBranch, recent);
-    }
-
-    /** Null if this branch is not checked for them. */
-    @Nullable
-    LostUpdates lostUpdates() {
-        return lostUpdates == null ? null : lostUpdates.updates();
-    }
-
-    public void beforeRollback() {
-        if (lostUpdates != null) {
-            lostUpdates.beforeRollback();
-        }
     }
 
     /** Reports what only the end of the branch shows; see {@link CatalogChecks.OfBranch#afterEnd}. */
     public void afterEnd() throws SQLException {
-        if (lostUpdates != null) {
-            lostUpdates.afterEnd();
-        }
         catalog.afterEnd();
     }
 
@@ -156,29 +133,18 @@ public final class WorkGate {
         refusedCommit = call;
     }
 
-    /** Records the risks of committing this work. Returns the message of one that is refused. */
+    /** Records the risk of committing this work. Returns its message if it is refused. */
     public Optional<String> checkCommit() {
-        String release = refusedRelease;
-        if (release != null) {
-            return Optional.of(release);
-        }
         String call = refusedCommit;
-        return refusalOf(
-                        RiskKind.LIBRARY_COMMIT,
-                        call == null
-                                ? null
-                                : "A transaction commits although " + call
-                                        + " was refused on a connection that had written")
-                .or(() -> refusalOf(RiskKind.IGNORED_FAILED_WRITE, failedWrites.ignored()))
-                .or(() -> lostUpdates == null ? Optional.empty() : lostUpdates.checkCommit());
-    }
-
-    /** @param detail null if the risk does not exist */
-    private Optional<String> refusalOf(RiskKind kind, @Nullable String detail) {
-        if (detail == null || risks == null) {
+        if (call == null || risks == null) {
             return Optional.empty();
         }
-        Risk risk = risks.registry().report(kind, risks.resource(), detail);
+        Risk risk = risks.registry()
+                .report(
+                        RiskKind.LIBRARY_COMMIT,
+                        risks.resource(),
+                        "Code has written to " + risks.resource() + " and has ignored that its " + call
+                                + " was refused, so it does not know that its work would commit now");
         return risk.status() == Risk.Status.REFUSED ? Optional.of(risk.message()) : Optional.empty();
     }
 
@@ -370,34 +336,18 @@ public final class WorkGate {
         listener.unwrapped();
     }
 
-    void onSavepoint(Savepoint savepoint) {
-        failedWrites.onSavepoint(savepoint);
-    }
-
-    void rolledBackTo(Savepoint savepoint) {
-        failedWrites.onRollbackTo(savepoint);
-        if (lostUpdates != null) {
-            lostUpdates.updates().onRollbackToSavepoint();
-        }
+    void rolledBackToSavepoint() {
         listener.rolledBackToSavepoint();
     }
 
     void setSchema(String schema) throws SQLException {
-        onSessionChange(schema);
         if (!listener.setSchemaOfTransaction(schema)) {
             place.setSchema(schema);
         }
     }
 
     void setCatalog(String catalog) throws SQLException {
-        onSessionChange(catalog);
         place.setCatalog(catalog);
-    }
-
-    private void onSessionChange(@Nullable String name) {
-        if (lostUpdates != null) {
-            lostUpdates.updates().onSessionChange(Objects.hashCode(name));
-        }
     }
 
     /** Waits until no work is running; returns false if the time is over first. An interrupt does not end the wait. */
@@ -527,15 +477,8 @@ public final class WorkGate {
             listener.starting(text);
             result = work.run();
             listener.worked(text.onlyReads());
-            failedWrites.onSuccess(text.sql());
         } catch (SQLException e) {
-            if (changesRows(text)) {
-                failedWrites.onFailure(text.sql(), e);
-            }
             throw failed(text, e);
-        }
-        if (risks != null && changesRows(text)) {
-            risks.registry().writes().afterWrite(risks.resource(), text.sql(), false, result);
         }
         if (!text.onlyReads() && RowChanges.isDefinition(text.sql())) {
             catalog.schemaChanged(text.sql());
@@ -547,10 +490,7 @@ public final class WorkGate {
         return result;
     }
 
-    /**
-     * Checks the risks of work that changes rows, or releases a lock after that. Work without SQL is that of an
-     * updatable result set.
-     */
+    /** Checks the risks of work that changes rows. Work without SQL is that of an updatable result set. */
     void beforeChange(SqlText text) throws SQLException {
         if (changesRows(text)) {
             context.beforeChange();
@@ -560,34 +500,10 @@ public final class WorkGate {
         } else if (!text.sql().isEmpty()) {
             catalog.beforeQuery(text.sql());
         }
-        if ((changes.get() > 0 || context.hasChanges())
-                && !text.sql().isEmpty()
-                && LockUse.of(text.sql()) == LockUse.RELEASES) {
-            onEarlyRelease();
-        }
     }
 
     private static boolean changesRows(SqlText text) {
         return !text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()));
-    }
-
-    /**
-     * A refusal stops the commit, and neither this statement nor the next ones. Otherwise the session would return to
-     * the pool with this lock, or with another one that the application releases next.
-     */
-    private void onEarlyRelease() {
-        if (risks == null) {
-            return;
-        }
-        Risk risk = risks.registry()
-                .report(
-                        RiskKind.LOCK_RELEASED_EARLY,
-                        risks.resource(),
-                        "A transaction that has changed rows calls RELEASE_LOCK, pg_advisory_unlock or the like before"
-                                + " its commit");
-        if (risk.status() == Risk.Status.REFUSED) {
-            refusedRelease = risk.message();
-        }
     }
 
     private void requireIsolation(SqlText text) throws SQLException {
@@ -645,9 +561,6 @@ public final class WorkGate {
     /** Called when the result set has moved, or failed to. */
     void leaveRow() {
         inside.getAndAdd(-ROW);
-        if (lostUpdates != null) {
-            lostUpdates.updates().afterRow();
-        }
     }
 
     /** Called when it failed: a database may roll back at any row. Returns the error for the application. */

@@ -115,7 +115,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public void beforeOnePhaseCommit() throws SQLException {
         gate.requireSession();
-        work.checkCommitAfterError();
     }
 
     @Override

@@ -203,30 +203,9 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
     }
 
-    /** Returns the first error that the work is not proven to have survived. */
-    Optional<SQLException> uncheckedError() {
-        return Optional.ofNullable(unproven);
-    }
-
-    /**
-     * Records the risk of a one-phase commit after an {@link #uncheckedError}. The error's message is left out, because
-     * it may quote the application's data.
-     */
-    void checkCommitAfterError() throws SQLException {
-        SQLException error = unproven;
-        if (error != null) {
-            risks.check(
-                    RiskKind.UNCHECKED_ERROR,
-                    risks.resource(),
-                    "The application has caught an error (SQLState " + error.getSQLState() + ", code "
-                            + error.getErrorCode() + "). To go on after such an error, call Connection.setSavepoint()"
-                            + " before the statement and rollback(savepoint) after it");
-        }
-    }
-
     /** Returns why the commit of this work must not decide for other databases, if it must not. */
     Optional<String> decisionRefusal() {
-        return uncheckedError()
+        return Optional.ofNullable(unproven)
                 .map(
                         error -> "a statement failed (" + error.getMessage()
                                 + "), and the database cannot prove that it has kept the earlier work; to go on after such an"

@@ -84,11 +84,6 @@ final class BranchConnection implements ConnectionLease {
     }
 
     @Override
-    public void beforeRollback() {
-        gate.beforeRollback();
-    }
-
-    @Override
     public void stopWork() throws SQLException {
         if (gate.isIdle()) {
             return;

@@ -7,7 +7,6 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.engine.BranchStateMachine;
 import io.nemcon.xa.handle.CatalogChecks;
-import io.nemcon.xa.handle.RecentUpdates;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -75,8 +74,8 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     }
 
     /** See {@link WorkGate#checkStatements}. */
-    public void checkStatements(StatementRisks risks, CatalogChecks.OfBranch checks, RecentUpdates recent) {
-        gate.checkStatements(risks, checks, recent);
+    public void checkStatements(StatementRisks risks, CatalogChecks.OfBranch checks) {
+        gate.checkStatements(risks, checks);
     }
 
     /** Sets what is called from {@link #committedOnOwnConnection}. A decision row is kept until its result completes. */

@@ -29,11 +29,7 @@ import org.junit.jupiter.params.Parameter;
 /** A data source on MySQL or MariaDB, whose client accepts all risks but those of statements. */
 abstract class StatementRisksFixture {
 
-    private static final Set<RiskKind> TESTED = Set.of(
-            RiskKind.NON_TRANSACTIONAL_TABLE,
-            RiskKind.IMPLICIT_COMMIT,
-            RiskKind.UNCHECKED_ERROR,
-            RiskKind.LOCK_RELEASED_EARLY);
+    private static final Set<RiskKind> TESTED = Set.of(RiskKind.NON_TRANSACTIONAL_TABLE, RiskKind.IMPLICIT_COMMIT);
 
     static final String WRITE = "insert into item values (1)";
     static final String WRITE_HISTORY = "insert into history values (1)";

@@ -11,9 +11,6 @@ import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMySql;
 import jakarta.transaction.RollbackException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -313,23 +310,6 @@ class StatementRisksIT extends StatementRisksFixture {
     }
 
     @Test
-    void locksThatAreReleasedAfterAWriteAreFreeAndTheWriteIsNotCommitted() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        execute("select get_lock('first', 0), get_lock('second', 0)");
-        execute(WRITE);
-        execute("select release_lock('first')");
-        execute("select release_lock('second')");
-
-        assertThatThrownBy(transactions::commit)
-                .isInstanceOf(RollbackException.class)
-                .hasMessageContaining(RiskKind.LOCK_RELEASED_EARLY.id());
-        assertThat(rows("item")).isZero();
-        assertThat(rows("(select 1) t where is_free_lock('first') and is_free_lock('second')"))
-                .isOne();
-    }
-
-    @Test
     void theErrorOfAProceduresCommitInTwoPhaseModeNamesItsCause() throws Exception {
         assumeTrue(combination.mode() == Mode.TWO_PHASE, "only XA has this error");
         administer("create procedure saves() begin commit; end");
@@ -389,23 +369,6 @@ class StatementRisksIT extends StatementRisksFixture {
         assertThatThrownBy(() -> execute("call hides()")).hasCauseInstanceOf(RiskRefusedException.class);
         transactions.rollback();
         assertThat(rows("item")).isOne();
-    }
-
-    @Test
-    void aCommitAfterAnErrorWhoseEffectIsUnknownIsRefused() throws Exception {
-        assumeLocalMode();
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        execute(WRITE);
-        try (Connection connection = source.getConnection();
-                Statement batch = connection.createStatement()) {
-            batch.addBatch(WRITE);
-            assertThatThrownBy(batch::executeBatch).isInstanceOf(SQLException.class);
-        }
-
-        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
-        assertThat(rows("item")).isZero();
-        assertThat(risks()).containsExactly(RiskKind.UNCHECKED_ERROR.id() + ":shop");
     }
 
     private void assumeNoUndo() {

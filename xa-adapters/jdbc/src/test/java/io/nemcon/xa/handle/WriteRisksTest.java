@@ -27,12 +27,9 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Hashtable;
@@ -52,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WriteRisksTest {
 
     private static final String INSERT = "insert into item values (1)";
-    private static final String LOCK = "select * from item where id = 2 for update";
 
     @TempDir
     private Path folder;
@@ -181,71 +177,6 @@ class WriteRisksTest {
     }
 
     @Test
-    void aRowLockInAutoCommitModeIsRefused() throws Exception {
-        start(RiskPolicy.REFUSE);
-        assertRefused(() -> execute(LOCK));
-        try (Connection early = source.getConnection()) {
-            transactions.begin();
-            execute(INSERT);
-            assertRefused(early.prepareStatement(LOCK)::executeQuery);
-            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
-        }
-        assertThat(rows()).isZero();
-        assertThat(risks()).containsExactly(RiskKind.LOCK_RELEASED_EARLY.id() + ":shop");
-    }
-
-    @Test
-    void rowLocksThatLastOrGuardNothingAreNoRisk() throws Exception {
-        start(RiskPolicy.REFUSE);
-        try (Connection library = source.getConnection();
-                PreparedStatement lock = library.prepareStatement(LOCK);
-                Connection own = OwnStatements.connect(source)) {
-            library.setAutoCommit(false);
-            lock.executeQuery();
-            library.commit();
-            library.setAutoCommit(true);
-            library.createStatement().execute("begin");
-            lock.executeQuery();
-            library.createStatement().execute("commit");
-            own.createStatement().execute(LOCK);
-        }
-        execute("select 'for update' from item -- for update");
-        execute("delete from item where id in (select id from item for update)");
-        assertThat(risks()).isEmpty();
-    }
-
-    @Test
-    void aSessionsLockIsReleasedEarlyOnlyAfterAWrite() throws Exception {
-        start(RiskPolicy.WARN);
-        execute("create alias pg_advisory_unlock for 'java.lang.Long.signum'");
-        transactions.begin();
-        execute("select pg_advisory_unlock(1)");
-        execute(INSERT);
-        execute("select 'pg_advisory_unlock(1)', $$release_lock(1)$$ /* release_all_locks() */");
-        assertThat(risks()).isEmpty();
-
-        execute("select PG_ADVISORY_UNLOCK (1)");
-        transactions.commit();
-        assertThat(risks()).containsExactly("lock-released-early:shop");
-        assertThat(rows()).isOne();
-    }
-
-    @Test
-    void aSessionsLockIsReleasedEarlyAfterAWriteToAnotherDatabase() throws Exception {
-        start(RiskPolicy.WARN);
-        execute("create alias pg_advisory_unlock for 'java.lang.Long.signum'");
-        try (HikariDataSource pool = ownPool();
-                NemconDataSource own = borrowingFrom(pool)) {
-            transactions.begin();
-            own.getConnection().createStatement().execute(INSERT);
-            execute("select pg_advisory_unlock(1)");
-            transactions.rollback();
-
-            assertThat(risks()).contains("lock-released-early:shop");
-        }
-    }
-
-    @Test
     void aJobsTimedLockAllowsWritesWithoutATransaction() throws Exception {
         start(RiskPolicy.REFUSE);
         try (TimedLock job = nemcon.locks().tryLockFor("job", Duration.ZERO, Duration.ofMinutes(1))) {
@@ -286,94 +217,6 @@ class WriteRisksTest {
         transactions.commit();
         assertThat(risks()).containsExactly("library-commit:shop");
         assertThat(rows()).isOne();
-    }
-
-    @Test
-    void aTransactionThatIgnoresAFailedWriteDoesNotCommit() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        execute(INSERT);
-        assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
-
-        assertThatThrownBy(transactions::commit)
-                .isInstanceOf(RollbackException.class)
-                .hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
-        assertThat(rows()).isZero();
-    }
-
-    @Test
-    void aLaterRowOfTheSameStatementDoesNotHideARejectedOne() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        try (Connection connection = source.getConnection();
-                PreparedStatement insert = connection.prepareStatement("insert into item values (?)")) {
-            insert.setObject(1, null);
-            assertThatThrownBy(insert::execute).isInstanceOf(SQLException.class);
-            insert.setInt(1, 1);
-            insert.execute();
-        }
-
-        assertThatThrownBy(transactions::commit)
-                .hasMessageContaining("insert into item")
-                .isInstanceOf(RollbackException.class)
-                .hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
-        assertThat(rows()).isZero();
-    }
-
-    @Test
-    void aDuplicateKeyARepeatedWriteAndARestoredSavepointAreNoIgnoredFailures() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        try (Connection connection = source.getConnection();
-                PreparedStatement insert = connection.prepareStatement("insert into item values (?)")) {
-            Savepoint before = connection.setSavepoint();
-            assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
-            connection.rollback(before);
-            insert.setInt(1, 1);
-            try (Connection other = DriverManager.getConnection("jdbc:h2:" + folder.resolve("shop"), "sa", "")) {
-                other.setAutoCommit(false);
-                other.createStatement().execute(INSERT);
-                assertThatThrownBy(insert::execute).isInstanceOf(SQLTimeoutException.class);
-                other.rollback();
-            }
-            insert.execute();
-            assertThatThrownBy(() -> execute(INSERT)).isInstanceOf(SQLException.class);
-        }
-        transactions.commit();
-
-        assertThat(risks()).isEmpty();
-        assertThat(rows()).isOne();
-    }
-
-    @Test
-    void aSavepointDoesNotHideAFailedWriteThatCameBeforeIt() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        assertThatThrownBy(() -> execute("insert into item values (null)")).isInstanceOf(SQLException.class);
-        try (Connection connection = source.getConnection()) {
-            connection.rollback(connection.setSavepoint());
-        }
-        execute(INSERT);
-
-        assertThatThrownBy(transactions::commit).hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
-        assertThat(rows()).isZero();
-    }
-
-    @Test
-    void aRepeatedWriteDoesNotHideTheFailureOfAnother() throws Exception {
-        start(RiskPolicy.REFUSE);
-        transactions.begin();
-        assertThatThrownBy(() -> execute("insert into missing values (1)")).isInstanceOf(SQLException.class);
-        try (Connection other = DriverManager.getConnection("jdbc:h2:" + folder.resolve("shop"), "sa", "")) {
-            other.setAutoCommit(false);
-            other.createStatement().execute(INSERT);
-            assertThatThrownBy(() -> execute(INSERT)).isInstanceOf(SQLTimeoutException.class);
-            other.rollback();
-        }
-        execute(INSERT);
-
-        assertThatThrownBy(transactions::commit).hasMessageContaining(RiskKind.IGNORED_FAILED_WRITE.id());
-        assertThat(rows()).isZero();
     }
 
     @Test
@@ -493,7 +336,7 @@ class WriteRisksTest {
     }
 
     private WriteChecks.Scope suspect() {
-        return RiskRegistry.of(nemcon.risks()).writes().suspect(RiskKind.SELF_INVOCATION, "Shop.buy", "Found");
+        return RiskRegistry.of(nemcon.risks()).writes().suspect(RiskKind.UNJOINED_REQUEST, "/buy", "Found");
     }
 
     private static void assertEveryWriteIsRefused(Connection connection) throws SQLException {

@@ -13,14 +13,9 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
@@ -54,7 +49,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** In local mode, only the transaction that did the work commits, and the caller is told what became of it. */
 class LocalLostWorkIT {
@@ -177,27 +171,11 @@ class LocalLostWorkIT {
         }
 
         @Test
-        void aCommitAfterAnErrorWhoseEffectIsUnknownIsReportedOnce() throws SQLException {
-            Logger logger = (Logger) LoggerFactory.getLogger("io.nemcon.client.risk.Risks");
-            ListAppender<ILoggingEvent> warnings = new ListAppender<>();
-            warnings.start();
-            logger.setLevel(Level.WARN);
-            logger.addAppender(warnings);
-            try {
-                for (int i = 0; i < 2; i++) {
-                    withdrawTen(orders);
-                    failBatch();
-                    assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.COMMITTED);
-                }
-            } finally {
-                logger.detachAppender(warnings);
-                logger.setLevel(null);
-            }
+        void aOnePhaseCommitAfterAnErrorWhoseEffectIsUnknownIsLeftToTheDriver() throws SQLException {
+            withdrawTen(orders);
+            failBatch();
 
-            assertThat(warnings.list)
-                    .singleElement()
-                    .asString()
-                    .contains("WARN", RiskKind.UNCHECKED_ERROR.id(), "setSavepoint()");
+            assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.COMMITTED);
         }
 
         @Test

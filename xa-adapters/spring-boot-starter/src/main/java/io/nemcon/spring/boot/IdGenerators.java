@@ -59,11 +59,6 @@ record IdGenerators(Enlister transactions) implements Enlister {
     }
 
     @Override
-    public void onRefusedStatement(SQLException refusal) {
-        transactions.onRefusedStatement(refusal);
-    }
-
-    @Override
     public boolean databasesDecide() {
         return transactions.databasesDecide();
     }
