@@ -19,7 +19,6 @@
       io/nemcon/services/package-info.java,
       io/nemcon/services/CalledServices.java,
       io/nemcon/services/CarriedTransaction.java,
-      io/nemcon/services/IndependentWork.java,
       io/nemcon/services/InstanceAffinity.java,
       io/nemcon/services/JoinedCalls.java,
       io/nemcon/services/ThreadHandOff.java,

@@ -3,6 +3,9 @@ package io.nemcon.services;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
@@ -16,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +33,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CalledServices {
 
-    private static final String UNNAMED = "but is not among the services that take part";
+    private static final Set<String> READING_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private static final Pattern NAME = Pattern.compile("(\\[[0-9a-f:.]+]|[\\w.$-]+)(:\\d{1,5})?");
     private static final Pattern PORT = Pattern.compile(":\\d+$");
 
     private final Propagation propagation;
     private final TransactionManager transactions;
+    private final RiskRegistry risks;
 
     private final Affinities affinities = new Affinities();
-    private final IndependentWork independent;
 
     /** Null for all services. */
     private final @Nullable Set<String> names;
@@ -48,7 +50,7 @@ public final class CalledServices {
     private CalledServices(Nemcon nemcon, @Nullable Set<String> names) {
         this.propagation = nemcon.propagation();
         this.transactions = nemcon.transactionManager();
-        this.independent = IndependentWork.of(nemcon);
+        this.risks = RiskRegistry.of(nemcon.risks());
         this.names = names;
     }
 
@@ -87,39 +89,33 @@ public final class CalledServices {
         return all;
     }
 
-    /** Like {@link #carriedTo(String, URI)}, for a request that may modify data. */
-    public @Nullable CarriedTransaction carriedTo(URI address) {
-        return ofThisThread().carriedTo(address);
+    /** Whether the service at this address takes part, so that it may get a transaction's headers. */
+    public boolean takesPart(URI address) {
+        return isNamed(serviceAt(address));
     }
 
     /**
      * Returns the calling thread's transaction, to be sent to this address. Null if the thread has none, or the service
      * takes no part.
      *
-     * @param method the HTTP method of the request
      * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
-     * @throws RiskRefusedException if the request must not be sent, because its work would commit independently
      */
-    public @Nullable CarriedTransaction carriedTo(String method, URI address) {
-        return ofThisThread().carriedTo(method, address);
+    public @Nullable CarriedTransaction carriedTo(URI address) {
+        return ofThisThread().carriedTo(address);
     }
 
     /**
      * Returns the calling thread's transaction, to be sent to a service that has one of these names. Null if the thread
-     * has none, or the service takes no part. A risk has the last name as its subject.
+     * has none, or the service takes no part.
      *
      * @throws IllegalStateException if the transaction's end has begun, or it is marked for rollback
-     * @throws RiskRefusedException if the call must not be sent, because its work would commit independently
      */
     public @Nullable CarriedTransaction carriedTo(String... names) {
-        ThreadSender sender = new ThreadSender();
+        Source source = source();
         for (String name : names) {
-            if (isNamed(name)) {
-                return sender.toNamed(name, name, true);
+            if (source != null && isNamed(name)) {
+                return carried(source, name);
             }
-        }
-        if (names.length > 0) {
-            sender.origin.beforeUndeclaredCall(names[names.length - 1], UNNAMED);
         }
         return null;
     }
@@ -135,42 +131,45 @@ public final class CalledServices {
     /** Keeps what the thread that has created it works for. */
     private final class ThreadSender implements Sender {
         private final @Nullable Source source = source();
-        private final IndependentWork.Origin origin = independent.ofThisThread();
 
         @Override
         public @Nullable CarriedTransaction carriedTo(URI address) {
-            return carriedTo("POST", address);
+            return source != null && takesPart(address) ? carried(source, String.valueOf(address)) : null;
         }
 
         @Override
-        public @Nullable CarriedTransaction carriedTo(String method, URI address) {
-            String service = IndependentWork.serviceAt(address);
-            boolean modifies = IndependentWork.modifies(method);
-            if (isNamed(service)) {
-                return toNamed(service, String.valueOf(address), modifies);
+        public void checkUnpropagated(String method, URI address) {
+            if (source != null && !READING_METHODS.contains(method) && takesPart(address)) {
+                refuseUnpropagated(source.transaction(), serviceAt(address));
             }
-            if (modifies) {
-                origin.beforeUndeclaredCall(service, UNNAMED);
-            }
-            return null;
-        }
-
-        private @Nullable CarriedTransaction toNamed(String service, String call, boolean modifies) {
-            if (modifies && (source == null || source.handOff() == null)) {
-                origin.beforeDeclaredCall(service);
-            }
-            return source == null ? null : carried(source, call);
         }
     }
 
-    /** Like {@link IndependentWork#watching(String, Callable)}, for the subject {@code executor}. */
-    public <T> Callable<T> reportingCalls(Callable<T> task) {
-        return independent.watching("executor", task);
+    private void refuseUnpropagated(Transaction caller, String service) {
+        if (!mayRollBackWork(caller)) {
+            return;
+        }
+        try {
+            risks.check(
+                    RiskKind.UNDECLARED_SERVICE,
+                    service,
+                    service + " is named in nemcon.services.called, but gets a modifying request through a client that"
+                            + " does not propagate the transaction, so its work would survive a rollback");
+        } catch (RiskRefusedException refused) {
+            TransactionControl.of(caller).setRollbackOnlyAfterRefusal(refused);
+            throw refused;
+        }
     }
 
-    /** Like {@link #reportingCalls(Callable)}. */
-    public Runnable reportingCalls(Runnable task) {
-        return independent.watching("executor", task);
+    /** Whether the transaction's work can still be rolled back. The callbacks after its end mean to be independent. */
+    private static boolean mayRollBackWork(Transaction transaction) {
+        try {
+            int status = transaction.getStatus();
+            return (status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK)
+                    && !TransactionControl.of(transaction).settings().readOnly();
+        } catch (SystemException broken) {
+            throw new IllegalStateException("the status of the thread's transaction could not be determined", broken);
+        }
     }
 
     /**
@@ -179,10 +178,9 @@ public final class CalledServices {
      */
     public ThreadHandOff handOff() {
         Source source = source();
-        IndependentWork.Origin origin = independent.ofThisThread();
         return source == null
-                ? new ThreadHandOff(transactions, null, null, origin)
-                : new ThreadHandOff(transactions, source.transaction(), source.handOff(), origin);
+                ? new ThreadHandOff(transactions, null, null)
+                : new ThreadHandOff(transactions, source.transaction(), source.handOff());
     }
 
     /**
@@ -207,10 +205,12 @@ public final class CalledServices {
         @Nullable
         CarriedTransaction carriedTo(URI address);
 
-        /** Like {@link #carriedTo(URI)}, but a request with the HTTP method GET, HEAD or OPTIONS is no risk. */
-        default @Nullable CarriedTransaction carriedTo(String method, URI address) {
-            return carriedTo(address);
-        }
+        /**
+         * Checks an HTTP request that a client is about to send without the transaction.
+         *
+         * @throws RiskRefusedException if it modifies a service that takes part. The transaction can then only roll back
+         */
+        default void checkUnpropagated(String method, URI address) {}
     }
 
     /**
@@ -287,6 +287,17 @@ public final class CalledServices {
             throw new IllegalStateException("the thread has no transaction that could be propagated to a service");
         }
         return call;
+    }
+
+    /** Returns {@code host:port}. */
+    static String serviceAt(URI address) {
+        String host = address.getHost();
+        if (host == null) { // a name with an underscore, which URI takes for no host
+            String authority = String.valueOf(address.getRawAuthority());
+            return authority.substring(authority.lastIndexOf('@') + 1);
+        }
+        int port = address.getPort();
+        return host + ":" + (port >= 0 ? port : "https".equalsIgnoreCase(address.getScheme()) ? 443 : 80);
     }
 
     private boolean isNamed(String authority) {

@@ -96,7 +96,7 @@ public final class CarriedTransaction {
      */
     public void answered(String method, URI address, int status, @Nullable String receiptHeader) {
         affinity.received(receiptHeader);
-        serviceCall.repliedOverHttp(IndependentWork.serviceAt(address), method, status, receiptHeader);
+        serviceCall.repliedOverHttp(CalledServices.serviceAt(address), method, status, receiptHeader);
         Receipt receipt = Receipt.parse(receiptHeader, serviceCall.numbered());
         if (receipt != null && receipt.asksForAnotherInstance()) {
             answered(); // No work was done, and the receipt has marked the transaction for rollback.

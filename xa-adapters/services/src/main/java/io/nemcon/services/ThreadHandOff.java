@@ -30,7 +30,6 @@ public final class ThreadHandOff implements AutoCloseable {
     private final TransactionManager transactions;
     private final @Nullable Transaction transaction;
     private final @Nullable ThreadHandOff outer;
-    private final IndependentWork.Origin handedBy;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Number of wrapped tasks that are running. Guarded by the lock, like the fields below. */
@@ -44,12 +43,7 @@ public final class ThreadHandOff implements AutoCloseable {
      * @param transaction null if the thread has none
      * @param outer the hand-off by which the thread has the transaction; null if it is the thread's own
      */
-    ThreadHandOff(
-            TransactionManager transactions,
-            @Nullable Transaction transaction,
-            @Nullable ThreadHandOff outer,
-            IndependentWork.Origin handedBy) {
-        this.handedBy = handedBy;
+    ThreadHandOff(TransactionManager transactions, @Nullable Transaction transaction, @Nullable ThreadHandOff outer) {
         this.transactions = transactions;
         this.transaction = transaction;
         this.outer = outer;
@@ -77,7 +71,7 @@ public final class ThreadHandOff implements AutoCloseable {
         count(1, false);
         OF_THREAD.set(this);
         try {
-            T result = handedBy.runElsewhere("ThreadHandOff", work);
+            T result = work.get();
             returned = true;
             return result;
         } finally {

@@ -107,40 +107,20 @@ final class OutgoingCalls {
         return first;
     }
 
-    /** @throws RiskRefusedException if the call must not be sent */
     ServiceCall beginCall(TransactionContext context) {
-        checkReleases(context);
         unreachedCalls.removeIf(CallNames::isRead); // They must not use up the limit of that set.
         Call call = new Call(new NumberedCall(context, environment.host().randomLong()));
         unansweredCalls.add(call);
         return call;
     }
 
-    /** A context has no join key if the group or the transaction includes a process of an older release. */
-    private void checkReleases(TransactionContext context) {
-        if (context.hasJoinKey()) {
-            environment.risks().withdraw(RiskKind.OLDER_RELEASE, "");
-            return;
-        }
-        Risk risk = report(
-                RiskKind.OLDER_RELEASE,
-                "",
-                "Calls of services carry no join keys, because a node or an application of this group runs an older"
-                        + " release of Nemcon. Until it is upgraded, a request with a guessed header nemcon-tx can join"
-                        + " a transaction, so remove that header from requests that come from outside");
-        if (risk.status() == Risk.Status.REFUSED) {
-            throw new RiskRefusedException(risk);
-        }
-    }
-
     /** Reports a risk, and marks the transaction for rollback if it is refused. */
-    private Risk report(RiskKind kind, String subject, String detail) {
+    private void report(RiskKind kind, String subject, String detail) {
         Risk risk = environment.risks().report(kind, subject, detail);
         if (risk.status() == Risk.Status.REFUSED) {
             transaction.markForRollback(
                     new RollbackCause(Reason.APPLICATION, risk.message(), new RiskRefusedException(risk)));
         }
-        return risk;
     }
 
     /** Whether any call has had no reply, including one that has failed without a reply. */

@@ -10,16 +10,12 @@ import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.http.PropagatingHttpClient;
-import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.ServiceCallGuard;
-import io.nemcon.client.lock.ThreadHolds;
-import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.node.host.Host;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
 import java.io.IOException;
@@ -32,7 +28,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -221,27 +216,5 @@ class CallRisksTest {
     })
     void theSubjectOfAFailedCallIsItsService(String call, String service) {
         assertThat(CallNames.serviceOf(call)).isEqualTo(service);
-    }
-
-    /** The fixture's ledger has the first version, as it does while one node has not been upgraded. */
-    @Test
-    void aCallInAGroupWithAnOlderNodeIsRefusedBeforeItIsSent() throws Exception {
-        RiskRegistry risks = new RiskRegistry(RiskPolicy.REFUSE, List.of("resource-without-agent"), false);
-        try (JtaFixture fixture = new JtaFixture();
-                NemconTransactionManager manager = new NemconTransactionManager(
-                        Host.real(),
-                        fixture.sessions,
-                        new ThreadHolds(),
-                        new JtaConfig("rig", Duration.ofMinutes(5), 64, 16, 1_000),
-                        MetricSink.NONE,
-                        Duration.ZERO,
-                        false,
-                        risks)) {
-            manager.begin();
-            manager.getTransaction().enlistResource(new NamedXa("orders", database));
-            assertThatThrownBy(manager.propagation()::beginCall).isInstanceOf(RiskRefusedException.class);
-            assertRollsBack(manager);
-            assertThat(risks.needingAttention()).extracting(Risk::kind).containsExactly(RiskKind.OLDER_RELEASE);
-        }
     }
 }

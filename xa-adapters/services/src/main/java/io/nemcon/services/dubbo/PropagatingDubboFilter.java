@@ -4,7 +4,6 @@ import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.CarriedTransaction;
-import io.nemcon.services.IndependentWork;
 import io.nemcon.services.InstanceAffinity;
 import org.apache.dubbo.common.URL;
 import org.apache.dubbo.common.constants.CommonConstants;
@@ -38,29 +37,14 @@ public final class PropagatingDubboFilter implements ClusterFilter {
     private static final String METADATA_SERVICES = "org.apache.dubbo.metadata.";
 
     private @Nullable CalledServices called;
-    private @Nullable IndependentWork independent;
 
     /** Called by Dubbo, with a bean of Spring's of this name or the one that was registered. */
     public void setNemconCalledServices(@Nullable CalledServices services) {
         called = services;
     }
 
-    /** Called by Dubbo in the same way. It checks the calls of an application that has no {@link CalledServices}. */
-    public void setNemconIndependentWork(@Nullable IndependentWork work) {
-        independent = work;
-    }
-
     private @Nullable CarriedTransaction carriedTo(String service) {
-        if (service.startsWith(METADATA_SERVICES)) {
-            return null;
-        }
-        if (called != null) {
-            return called.carriedTo(service);
-        }
-        if (independent != null) {
-            independent.ofThisThread().beforeCall(service);
-        }
-        return null;
+        return called == null || service.startsWith(METADATA_SERVICES) ? null : called.carriedTo(service);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class PropagatingFeign implements Capability {
     }
 
     private Response send(Request request, Request.Options options, Client client) throws IOException {
-        CarriedTransaction carried = called.carriedTo(request.httpMethod().name(), URI.create(request.url()));
+        CarriedTransaction carried = called.carriedTo(URI.create(request.url()));
         if (carried == null) {
             return client.execute(request, options);
         }

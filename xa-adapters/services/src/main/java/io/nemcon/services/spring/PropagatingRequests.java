@@ -41,7 +41,7 @@ public final class PropagatingRequests implements ClientHttpRequestInterceptor {
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
-        CarriedTransaction carried = called.carriedTo(request.getMethod().name(), request.getURI());
+        CarriedTransaction carried = called.carriedTo(request.getURI());
         if (carried == null) {
             return execution.execute(request, body);
         }

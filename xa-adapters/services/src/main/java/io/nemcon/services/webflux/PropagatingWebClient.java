@@ -56,8 +56,7 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
 
     private static Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next) {
         CarriedTransaction carried = request.attribute(SENDER)
-                .map(sender -> ((CalledServices.Sender) sender)
-                        .carriedTo(request.method().name(), request.url()))
+                .map(sender -> ((CalledServices.Sender) sender).carriedTo(request.url()))
                 .orElse(null);
         if (carried == null) {
             return next.exchange(request);

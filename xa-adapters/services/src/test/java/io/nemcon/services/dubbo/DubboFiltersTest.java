@@ -2,7 +2,6 @@ package io.nemcon.services.dubbo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.fail;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
@@ -11,19 +10,12 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.client.NemconConfig;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.services.CalledServices;
-import io.nemcon.services.IndependentWork;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.testkit.OneLedger;
-import jakarta.transaction.RollbackException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -276,21 +268,5 @@ class DubboFiltersTest extends OneLedger {
     void aCallThatHasNoAnswerAtTheCommitRollsBack() throws Exception {
         propagating.invoke(next(sent -> new AsyncRpcResult(new CompletableFuture<>(), sent)), call);
         assertThat(rollsBack()).isTrue();
-    }
-
-    @Test
-    void aRefusedCallOfAnUndeclaredServiceIsNotSent() throws Exception {
-        try (Nemcon refusing =
-                Nemcon.open(NemconConfig.inMemory().risks(RiskPolicy.REFUSE).acceptedRisks("in-memory-ledger"))) {
-            propagating.setNemconIndependentWork(IndependentWork.of(refusing));
-            for (CalledServices called : Arrays.asList(null, CalledServices.named(refusing, "shop.Billing"))) {
-                propagating.setNemconCalledServices(called);
-                refusing.userTransaction().begin();
-                assertThatThrownBy(() -> propagating.invoke(next(sent -> fail("the call was sent")), call))
-                        .isInstanceOf(RiskRefusedException.class)
-                        .hasMessageContaining(RiskKind.UNDECLARED_SERVICE.id() + ":" + Stock.class.getName());
-                assertThatThrownBy(refusing.userTransaction()::commit).isInstanceOf(RollbackException.class);
-            }
-        }
     }
 }

@@ -12,8 +12,6 @@ import io.nemcon.client.risk.Risks;
 import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.TmGroup;
-import io.nemcon.services.CalledServices;
-import io.nemcon.services.ThreadHandOff;
 import io.nemcon.webcode.WebService.Methods;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -233,25 +230,6 @@ class WebCodeIT {
                 .isEqualTo("serializable");
         assertThat(order(() -> orders.call(stock, () -> stock.methods().required(level))))
                 .isEqualTo("read committed");
-    }
-
-    @Test
-    void aCallFromAnExecutorIsReportedUnlessItWasHandedOff(CapturedOutput log) throws Exception {
-        Executor executor = orders.context().getBean("applicationTaskExecutor", Executor.class);
-        Supplier<String> call = () -> orders.call(stock, stock::book);
-        CompletableFuture.supplyAsync(call, executor).join();
-        order(() -> {
-            try (ThreadHandOff handOff =
-                    orders.context().getBean(CalledServices.class).handOff()) {
-                return CompletableFuture.supplyAsync(handOff.wrap(call), executor)
-                        .join();
-            }
-        });
-        assertThat(log.getAll()).doesNotContain("handed to an executor");
-
-        order(() -> CompletableFuture.supplyAsync(call, executor).join());
-        order(() -> CompletableFuture.supplyAsync(call, executor).join());
-        assertThat(log.getAll()).containsOnlyOnce("handed to an executor");
     }
 
     @Test

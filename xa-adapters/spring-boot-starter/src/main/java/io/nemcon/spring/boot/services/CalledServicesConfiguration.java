@@ -15,7 +15,7 @@ import org.springframework.grpc.client.GlobalClientInterceptor;
 
 /**
  * Declares which services take part, for Dubbo, Feign and gRPC. A service that names none gets these beans too, so that
- * a call which it should have named is reported.
+ * its code may depend on them.
  */
 @Configuration(proxyBeanMethods = false)
 @Conditional(ServicesTakePart.class)

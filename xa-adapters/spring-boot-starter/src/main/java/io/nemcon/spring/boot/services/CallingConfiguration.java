@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.services;
 
 import java.time.Duration;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
@@ -25,6 +26,26 @@ class CallingConfiguration {
                 .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                 .orElseGet(() -> new LifecycleProperties().getTimeoutPerShutdownPhase());
         return new RequestsEndBeforeDubbo(context, timeout);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
+    static class BlockingHttpClients {
+
+        @Bean
+        static RestClientCheck nemconRestClientCheck(BeanFactory beans) {
+            return new RestClientCheck(beans);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
+    static class ReactiveHttpClients {
+
+        @Bean
+        static WebClientCheck nemconWebClientCheck(BeanFactory beans) {
+            return new WebClientCheck(beans);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

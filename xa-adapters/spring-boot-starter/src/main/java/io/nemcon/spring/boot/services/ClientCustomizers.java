@@ -30,19 +30,6 @@ class ClientCustomizers implements ImportBeanDefinitionRegistrar {
     private static final String REST_CLIENT = "org.springframework.web.client.RestClient";
     private static final String WEB_CLIENT = "org.springframework.web.reactive.function.client.WebClient";
 
-    /** Registers customizers that change no request, and only report those that leave a transaction. */
-    static final class Checking extends ClientCustomizers {
-
-        @Override
-        boolean propagates() {
-            return false;
-        }
-    }
-
-    boolean propagates() {
-        return true;
-    }
-
     @Override
     public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
         if (ClassUtils.isPresent(REST_CLIENT, getClass().getClassLoader())) {
@@ -77,15 +64,14 @@ class ClientCustomizers implements ImportBeanDefinitionRegistrar {
         }
     }
 
-    private void register(BeanDefinitionRegistry registry, String name) {
+    private static void register(BeanDefinitionRegistry registry, String name) {
         ClassLoader loader = ClientCustomizers.class.getClassLoader();
         if (ClassUtils.isPresent(SPRING_BOOT + name, loader)) {
             Class<?> type = ClassUtils.resolveClassName(SPRING_BOOT + name, loader);
             RootBeanDefinition definition = new RootBeanDefinition(Customizer.class);
             definition.setTargetType(ResolvableType.forClassWithGenerics(Customizer.class, type));
             definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
-            definition.getConstructorArgumentValues().addIndexedArgumentValue(1, propagates());
-            registry.registerBeanDefinition((propagates() ? "nemcon." : "nemcon.checking.") + name, definition);
+            registry.registerBeanDefinition("nemcon." + name, definition);
         }
     }
 
@@ -93,11 +79,9 @@ class ClientCustomizers implements ImportBeanDefinitionRegistrar {
     static final class Customizer<T> implements FactoryBean<T>, BeanFactoryAware {
 
         private final Class<T> type;
-        private final boolean propagates;
         private @Nullable BeanFactory beans;
 
-        Customizer(Class<T> type, boolean propagates) {
-            this.propagates = propagates;
+        Customizer(Class<T> type) {
             this.type = type;
         }
 
@@ -118,23 +102,14 @@ class ClientCustomizers implements ImportBeanDefinitionRegistrar {
                     new Class<?>[] {type},
                     (self, method, arguments) -> switch (method.getName()) {
                         case "customize" -> {
-                            customize(arguments[0], Objects.requireNonNull(beans));
+                            addPropagation(
+                                    arguments[0], Objects.requireNonNull(beans).getBean(CalledServices.class));
                             yield null;
                         }
                         case "equals" -> self == arguments[0];
                         case "hashCode" -> System.identityHashCode(self);
                         default -> "Nemcon's " + type.getSimpleName();
                     }));
-        }
-
-        private void customize(Object client, BeanFactory factory) {
-            if (propagates) {
-                addPropagation(client, factory.getBean(CalledServices.class));
-            } else if (type.getSimpleName().equals("WebClientCustomizer")) {
-                factory.getBean(WebClientCheck.class).addTo(client);
-            } else {
-                factory.getBean(RestClientCheck.class).addTo(client);
-            }
         }
 
         private void addPropagation(Object client, CalledServices called) {

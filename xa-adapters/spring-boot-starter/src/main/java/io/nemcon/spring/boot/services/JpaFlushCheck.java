@@ -1,14 +1,10 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.client.Nemcon;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
@@ -18,12 +14,10 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 /**
  * Stops a service whose JPA changes would be flushed too late, or to the wrong database.
  *
- * @param scope how long entities stay managed; null if the application has not said so, and is to be asked
+ * @param scope how long entities stay managed
  */
-record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.@Nullable PersistenceContext scope)
+record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.PersistenceContext scope)
         implements SmartInitializingSingleton {
-
-    static final String PROPERTY = "nemcon.services.persistence-context";
 
     @Override
     public void afterSingletonsInstantiated() {
@@ -42,16 +36,6 @@ record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.@Nullable Per
         });
         if (scope == ServicesProperties.PersistenceContext.TRANSACTION) {
             beans.getBeansOfType(EntityManagerFactory.class).forEach(JpaFlushCheck::refuseRouter);
-        } else if (scope == null) {
-            RiskRegistry.of(beans.getBean(Nemcon.class).risks())
-                    .check(
-                            RiskKind.JOINED_PERSISTENCE_CONTEXT,
-                            "",
-                            "In joined requests, JPA writes its changes and runs BEFORE_COMMIT listeners at the end of"
-                                    + " each outermost @Transactional method, as it does without Nemcon. Later changes of"
-                                    + " entities are not written. Set " + PROPERTY
-                                    + " to 'method' to confirm that, or to"
-                                    + " 'transaction' to keep entities managed until the caller commits, as in one process");
         }
     }
 
@@ -62,7 +46,7 @@ record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.@Nullable Per
             throw new UnsafeBeanException(
                     "The persistence unit of bean '" + name + "' uses a routing data source. Its changes would be"
                             + " written at the caller's commit, when the request's routing key is no longer set.",
-                    "Set " + PROPERTY + "=method.");
+                    "Set nemcon.services.persistence-context=method.");
         }
     }
 }

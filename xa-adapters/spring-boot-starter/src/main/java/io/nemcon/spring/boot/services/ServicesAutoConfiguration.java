@@ -42,7 +42,7 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 @AutoConfiguration(after = NemconAutoConfiguration.class)
 @ConditionalOnBean(Nemcon.class)
 @EnableConfigurationProperties(ServicesProperties.class)
-@Import({CalledServicesConfiguration.class, CallingConfiguration.class, IndependentWorkConfiguration.class})
+@Import({CalledServicesConfiguration.class, CallingConfiguration.class})
 public class ServicesAutoConfiguration {
 
     /** Instances may have client names of their own, but they share the name by which load balancers find them. */
@@ -138,12 +138,8 @@ public class ServicesAutoConfiguration {
         }
 
         @Bean
-        JpaFlushCheck nemconJpaFlushCheck(ListableBeanFactory beans, Environment environment) {
-            return new JpaFlushCheck(
-                    beans,
-                    Binder.get(environment)
-                            .bind(JpaFlushCheck.PROPERTY, ServicesProperties.PersistenceContext.class)
-                            .orElse(null));
+        JpaFlushCheck nemconJpaFlushCheck(ListableBeanFactory beans, ServicesProperties properties) {
+            return new JpaFlushCheck(beans, properties.getPersistenceContext());
         }
     }
 

@@ -24,13 +24,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.web.client.RestClientAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.mock.web.MockFilterChain;
@@ -83,22 +80,6 @@ class ServicesAutoConfigurationTest {
                     assertThat(sent).hasSize(2).first().isNull();
                     assertThat(sent.get(1)).startsWith("02-");
                 });
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aServiceThatNamesNoOtherReportsItsFirstCallOfOne(CapturedOutput output) {
-        application.withPropertyValues("nemcon.services.join=supported").run(context -> {
-            UserTransaction transaction = context.getBean(Nemcon.class).userTransaction();
-            transaction.begin();
-            assertThat(context.getBean(CalledServices.class).carriedTo("shop.AccountService"))
-                    .isNull();
-            assertThat(context.getBean(CalledServices.class).carriedTo("shop.AccountService"))
-                    .isNull();
-            transaction.rollback();
-
-            assertThat(output.getAll()).containsOnlyOnce("shop.AccountService is called in a transaction");
-        });
     }
 
     @Test
