@@ -12,6 +12,9 @@ module io.nemcon.node {
     exports io.nemcon.node.watch;
     exports io.nemcon.node.budget to
             io.nemcon.server;
+    exports io.nemcon.node.files to
+            io.nemcon.server,
+            io.nemcon.xa;
     exports io.nemcon.node.forward to
             io.nemcon.client,
             io.nemcon.server;

@@ -9,6 +9,7 @@ import io.nemcon.cli.operator.AnyPerson;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.GroupTask;
 import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.node.files.OwnerOnly;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -105,7 +106,7 @@ final class BackupSaveCommand extends GroupTask {
             return path;
         }
         try {
-            return fileIn(Files.createDirectories(path));
+            return fileIn(OwnerOnly.createFolder(path));
         } catch (FileAlreadyExistsException exists) {
             throw new AskFailedException(
                     ExitCodes.FAILED, exists.getFile() + " is a file, not a folder: choose another name");

@@ -1,5 +1,6 @@
 package io.nemcon.cli.setup;
 
+import io.nemcon.node.files.OwnerOnly;
 import io.nemcon.wire.config.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -108,7 +107,7 @@ final class FileChanges {
 
     private Path createFile(Path file) throws IOException {
         createFolder(file.toAbsolutePath().getParent());
-        Files.createFile(file, mode(file, "rw-------"));
+        OwnerOnly.createFile(file);
         undo.push(() -> Files.delete(file));
         return file;
     }
@@ -116,7 +115,7 @@ final class FileChanges {
     private void createFolder(@Nullable Path path) throws IOException {
         if (path != null && !Files.isDirectory(path)) {
             createFolder(path.getParent());
-            Files.createDirectory(path, mode(path, "rwx------"));
+            OwnerOnly.createFolder(path);
             undo.push(() -> Files.delete(path));
         }
     }
@@ -130,12 +129,5 @@ final class FileChanges {
         } finally {
             Files.deleteIfExists(next);
         }
-    }
-
-    /** Where there are no POSIX modes, a file inherits the rights of its folder. */
-    private static FileAttribute<?>[] mode(Path path, String mode) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
-                : new FileAttribute<?>[0];
     }
 }

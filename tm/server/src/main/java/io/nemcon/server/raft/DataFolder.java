@@ -1,5 +1,6 @@
 package io.nemcon.server.raft;
 
+import io.nemcon.node.files.OwnerOnly;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.raft.disk.DamagedFileException;
 import io.nemcon.server.raft.disk.LogInspection;
@@ -48,7 +49,7 @@ final class DataFolder implements AutoCloseable {
     static DataFolder open(Path folder, String group, WireEndpoint self) throws LogException {
         try {
             NodeIdentity found = find(folder, group, self.toString());
-            Files.createDirectories(folder);
+            OwnerOnly.createOrCloseFolder(folder);
             FileChannel lockFile = lock(folder);
             try {
                 NodeIdentity identity = found != null ? found : found(folder, group, self);
@@ -146,6 +147,7 @@ final class DataFolder implements AutoCloseable {
                         reached() + ", which records the last index of this node's log," + " is missing");
             }
             closeToEarlierReleases();
+            OwnerOnly.createOrCloseFolder(snapshots()); // the data folder itself may be a volume that others can read
             return inspected;
         } catch (DamagedFileException e) {
             throw new LogException(

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
+import io.nemcon.node.files.OwnerOnly;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.backup.BackupFile;
 import io.nemcon.server.raft.disk.SnapshotFolder;
@@ -63,7 +64,8 @@ public final class GroupRestore {
         Path making = folder.resolve(MAKING); // inside, for a volume's root can't be replaced by another folder
         try {
             requireEmpty(folder);
-            Path scratch = Files.createDirectories(making.resolve("scratch"));
+            OwnerOnly.createOrCloseFolder(folder);
+            Path scratch = OwnerOnly.createFolder(making.resolve("scratch"));
             try {
                 SavedState saved = read(copy, scratch);
                 ByteChunks state = restored(saved, copy);
@@ -83,7 +85,7 @@ public final class GroupRestore {
     /** Writes the folder. The identity comes last: without it the folder belongs to no node. */
     private static void make(Path making, SnapshotFile state, RaftLogConfig config) throws IOException, LogException {
         try (DataFolder made = DataFolder.open(making, config.group(), config.self())) {
-            write(made.snapshots(), state, config);
+            write(OwnerOnly.createFolder(made.snapshots()), state, config);
             Files.move(
                     made.snapshots(), config.folder().resolve(made.snapshots().getFileName()));
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.core.check.CorruptStateError;
+import io.nemcon.fixtures.process.FileModes;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog.ProposeFailure;
 import io.nemcon.node.log.Role;
@@ -45,6 +46,20 @@ final class RaftLogOneNodeTest {
                     .isEqualTo(new LogState(
                             Role.LEADER, node.state().term(), node.self().toString()));
             group.checkAllTheSame();
+        }
+    }
+
+    @Test
+    void otherUsersCanReadNeitherTheDataFolderNorTheLogAndTheSnapshotsInIt() throws Exception {
+        try (TestGroup group = oneNode()) {
+            Path data = group.awaitLeader().config().folder();
+
+            for (Path made : List.of(data, data.resolve("log"), data.resolve("snapshots"))) {
+                assertThat(made).isDirectory();
+                if (FileModes.SUPPORTED) {
+                    assertThat(FileModes.of(made)).as("%s", made).isEqualTo("rwx------");
+                }
+            }
         }
     }
 

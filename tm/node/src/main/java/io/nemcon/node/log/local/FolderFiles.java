@@ -1,5 +1,6 @@
 package io.nemcon.node.log.local;
 
+import io.nemcon.node.files.OwnerOnly;
 import io.nemcon.node.log.LogException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -74,8 +75,8 @@ final class FolderFiles implements LogFiles {
         LogFile[] created = new LogFile[1];
         platform.change(() -> {
             Files.deleteIfExists(file);
-            created[0] = ChannelFile.open(
-                    file, platform, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            OwnerOnly.createFile(file);
+            created[0] = open(name);
         });
         return created[0];
     }
@@ -128,7 +129,7 @@ final class FolderFiles implements LogFiles {
         for (Path at = folder; at != null && Files.notExists(at); at = at.getParent()) {
             missing.push(at);
         }
-        Files.createDirectories(folder);
+        OwnerOnly.createOrCloseFolder(folder);
         for (Path made : missing) {
             Path parent = made.getParent();
             if (parent != null) {

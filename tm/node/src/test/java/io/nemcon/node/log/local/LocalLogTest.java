@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.core.protocol.Result;
+import io.nemcon.fixtures.process.FileModes;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog.ProposeFailure;
 import io.nemcon.node.log.ReplicatedLog.ReadCallback;
@@ -47,6 +48,26 @@ class LocalLogTest {
         }
         try (OpenedLog third = OpenedLog.on(config())) {
             assertThat(third.list.entries).containsExactly("a", "b", "c");
+        }
+    }
+
+    @Test
+    void otherUsersCanReadNeitherANewLogNorOneThatWasOpenToThem() throws Exception {
+        Path folder = config().folder();
+        try (OpenedLog first = OpenedLog.on(config())) {
+            first.propose("a");
+        }
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(folder)).isEqualTo("rwx------");
+            assertThat(FileModes.of(folder.resolve(FormatFile.FILE))).isEqualTo("rw-------");
+        }
+        FileModes.set(folder, "rwxr-xr-x");
+
+        try (OpenedLog second = OpenedLog.on(config())) {
+            assertThat(second.list.entries).containsExactly("a");
+        }
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(folder)).isEqualTo("rwxr-x---");
         }
     }
 

@@ -1,9 +1,9 @@
 package io.nemcon.xa.redo.file;
 
 import io.nemcon.core.codec.ByteWriter;
+import io.nemcon.node.files.OwnerOnly;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,9 +35,7 @@ final class RedoFileWriter implements AutoCloseable {
 
     /** Creates the file, and forces its header to disk. */
     static RedoFileWriter create(Path file, RedoRecordCodec.FileHeader header, Disk disk) throws IOException {
-        if (Files.exists(file)) {
-            throw new FileAlreadyExistsException(file.toString());
-        }
+        OwnerOnly.createFile(file);
         RedoFileWriter writer = new RedoFileWriter(new RandomAccessFile(file.toFile(), "rw"), disk);
         try {
             writer.output.write(BlockReader.FILE_SIGNATURE);

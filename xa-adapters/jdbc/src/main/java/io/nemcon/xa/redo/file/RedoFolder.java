@@ -1,5 +1,6 @@
 package io.nemcon.xa.redo.file;
 
+import io.nemcon.node.files.OwnerOnly;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
@@ -63,7 +64,7 @@ public final class RedoFolder implements AutoCloseable {
         if (lockFile != null) {
             return;
         }
-        Files.createDirectories(folder);
+        OwnerOnly.createFolder(folder);
         Path path = folder.resolve(resource + ".lock");
         RandomAccessFile held = new RandomAccessFile(path.toFile(), "rw");
         try {
@@ -72,6 +73,8 @@ public final class RedoFolder implements AutoCloseable {
                 throw new IOException("another process is already writing the redo log of " + resource + " in " + folder
                         + ": give each agent a separate redo.folder");
             }
+            // An existing folder may hold files of other programs, so only the resource's own are closed.
+            RedoFile.listIn(folder, resource).forEach(file -> OwnerOnly.closeToOthers(file.path()));
             lockFile = held;
         } catch (OverlappingFileLockException here) {
             throw new IOException(

@@ -28,7 +28,7 @@
  * <p>A value is stored as text that its database parses back to the same value. For PostgreSQL that is its output with
  * {@code DateStyle} ISO in UTC. For MariaDB and H2 it is plain text, with binary values in hexadecimal.
  *
- * <p>May import: {@code core.id}, {@code core.codec}. Start reading at {@link io.nemcon.xa.redo.file.RedoFolder} for
+ * <p>May import: {@code core.id}, {@code core.codec}, {@code node.files}. Start reading at {@link io.nemcon.xa.redo.file.RedoFolder} for
  * writing, and at {@link io.nemcon.xa.redo.file.RedoFiles} for reading.
  */
 @NullMarked

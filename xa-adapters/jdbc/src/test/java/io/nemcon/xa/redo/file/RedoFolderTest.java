@@ -8,6 +8,7 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.fixtures.process.FileModes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -56,6 +57,27 @@ class RedoFolderTest {
         RedoFolder redoFolder = new RedoFolder(folder, resource, Duration.ofDays(7), Long.MAX_VALUE);
         openFolders.add(redoFolder);
         return redoFolder;
+    }
+
+    @Test
+    void otherUsersCanReadNeitherNewFilesNorThoseThatWereOpenToThem() throws IOException {
+        Path made = folder.resolve("redo");
+        Path first = RedoFile.path(made, "orders", 1);
+        try (RedoFolder writer = new RedoFolder(made, "orders", Duration.ofDays(7), Long.MAX_VALUE)) {
+            writer.append(List.of(branch(1)), SOURCE_DATABASE);
+        }
+        FileModes.set(first, "rw-r--r--");
+
+        try (RedoFolder writer = new RedoFolder(made, "orders", Duration.ofDays(7), Long.MAX_VALUE)) {
+            writer.append(List.of(branch(2)), SOURCE_DATABASE);
+        }
+
+        assertThat(RedoFile.listIn(made, "orders")).hasSize(2);
+        if (FileModes.SUPPORTED) {
+            assertThat(FileModes.of(made)).isEqualTo("rwx------");
+            assertThat(FileModes.of(first)).isEqualTo("rw-r-----");
+            assertThat(FileModes.of(RedoFile.path(made, "orders", 2))).isEqualTo("rw-------");
+        }
     }
 
     private static ChangedBranch branch(int number) {
