@@ -56,7 +56,7 @@ metadata:
 spec:
   serviceName: nemcon
   replicas: 3
-  podManagementPolicy: Parallel # a majority has to run before a leader can be elected
+  podManagementPolicy: Parallel # no pod is ready before all have run, because a new group needs all voters
   updateStrategy:
     # A rolling update of parallel pods would stop a node while another one is down, and it ignores the disruption budget.
     type: OnDelete

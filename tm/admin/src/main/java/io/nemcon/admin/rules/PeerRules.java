@@ -53,21 +53,15 @@ public final class PeerRules {
                         + " The newer group is that of the nodes that were started with empty folders, and usually"
                         + " has the shorter log.",
                 "Stop the nodes of the newer group. If the older one has a leader, start them with empty folders and"
-                        + " group.founding=manual, and run 'nemcon member replace' for each. Otherwise rebuild the"
+                        + " all voters in group.nodes, and run 'nemcon member replace' for each. Otherwise rebuild the"
                         + " group from a node of the older one"));
     }
 
     /** Returns the problems among the members of one group. */
     public static List<Problem> of(List<Node> nodes, boolean hasLeader) {
         List<Problem> found = new ArrayList<>();
-        if (!hasLeader && !nodes.isEmpty() && nodes.stream().allMatch(PeerRules::waitsForAnOperator)) {
-            found.add(problem(
-                    Rule.NOT_FOUNDED,
-                    "",
-                    "The group has not been founded",
-                    "The nodes that answer have empty data folders. If the group has existed before, start its other"
-                            + " nodes or restore a backup instead.",
-                    "If the group is new, run 'nemcon group found' once"));
+        if (!hasLeader && !nodes.isEmpty() && nodes.stream().allMatch(PeerRules::waitsToFound)) {
+            found.add(notFounded(nodes));
         }
         for (Node node : nodes) {
             if (hasLostItsDisk(node, nodes, hasLeader)) {
@@ -129,8 +123,29 @@ public final class PeerRules {
                 noLeader.advice());
     }
 
-    private static boolean waitsForAnOperator(Node node) {
-        return node.report.manual() && node.report.founding() == Founding.WAITING;
+    /** Whether the node waits for an operator or for a peer. Otherwise it founds the group within seconds. */
+    private static boolean waitsToFound(Node node) {
+        return node.report.founding() == Founding.WAITING
+                && (node.report.manual()
+                        || faults(node, PeerReport.Kind.UNREACHABLE).findAny().isPresent());
+    }
+
+    private static Problem notFounded(List<Node> nodes) {
+        List<String> awaited = nodes.stream()
+                .flatMap(node -> faults(node, PeerReport.Kind.UNREACHABLE))
+                .map(PeerReport.PeerFault::peer)
+                .distinct()
+                .toList();
+        return problem(
+                Rule.NOT_FOUNDED,
+                "",
+                "The group has not been founded",
+                "The nodes that answer have empty data folders. If the group has existed before, start its other"
+                        + " nodes or restore a backup.",
+                nodes.stream().anyMatch(node -> node.report.manual())
+                        ? "If the group is new, run 'nemcon group found' once"
+                        : "Start " + Phrases.some(awaited) + ", or correct group.nodes: a new group needs an answer"
+                                + " from every voter");
     }
 
     /** Returns the nodes that belong to another group than the first node that knows of such a difference. */
@@ -186,7 +201,7 @@ public final class PeerRules {
                 "Node " + address + " is still configured as a group of its own",
                 "If it loses its data folder, and the other nodes do not reach it as it starts, it founds a second"
                         + " group.",
-                "Set group.founding=manual on that node, and restart it");
+                "List all voters in its group.nodes or set group.founding=manual there, and restart it");
     }
 
     /** Returns the node with the most recent log (Raft 5.4.1). A node that has no leader applies none of it. */

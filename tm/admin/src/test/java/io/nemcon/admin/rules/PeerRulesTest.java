@@ -34,6 +34,21 @@ class PeerRulesTest {
     }
 
     @Test
+    void anEmptyNodeNamesTheVoterThatItWaitsFor() {
+        List<PeerFault> silent = List.of(new PeerFault("tm3", Kind.UNREACHABLE, LONG));
+        PeerReport waiting = new PeerReport(0, Founding.WAITING, false, silent, List.of(), 0, 0, false);
+        PeerReport aboutToFound = new PeerReport(0, Founding.WAITING, false, List.of(), List.of(), 0, 0, false);
+
+        assertThat(PeerRules.of(List.of(new PeerRules.Node("tm1", waiting, LONG)), false))
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.rule()).isEqualTo(Rule.NOT_FOUNDED);
+                    assertThat(problem.advice()).startsWith("Start tm3, or correct group.nodes");
+                });
+        assertThat(rules(false, new PeerRules.Node("tm1", aboutToFound, LONG))).isEmpty();
+    }
+
+    @Test
     void aPeerThatIsDownOrHasJustStartedIsNoPartition() {
         PeerRules.Node first = node("tm1", LONG, new PeerFault("tm2", Kind.UNREACHABLE, LONG));
 

@@ -49,7 +49,7 @@ class NodeHealthTest {
                         List.of(
                                 "node.listen=" + address,
                                 "group.nodes=" + address + others,
-                                "group.foundingTimeout=" + (others.isEmpty() ? "0s" : "30s"),
+                                "group.foundingTimeout=0s",
                                 "data.folder=" + folder)),
                 "test");
     }

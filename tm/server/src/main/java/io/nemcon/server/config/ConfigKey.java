@@ -30,8 +30,8 @@ public enum ConfigKey implements Setting {
             "manual if nodes with empty folders found the group only when 'nemcon group found' is run"),
     GROUP_FOUNDING_TIMEOUT(
             "group.foundingTimeout",
-            "30s",
-            "how long automatic founding waits for voters that do not answer; a single node waits 5s at most"),
+            "5s",
+            "how long an empty single node listens for an existing group before it founds one; 5s at most"),
     DATA_FOLDER("data.folder", "", "folder for the log and snapshots of this node, used by no other node"),
     SECURITY_SECRET("security.secret", "", "shared secret that nodes and clients authenticate with"),
     SECURITY_SECRET_FILE("security.secretFile", "", "file with the shared secret on its first line"),

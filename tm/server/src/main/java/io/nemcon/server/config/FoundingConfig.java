@@ -8,11 +8,12 @@ import java.time.Duration;
  * When nodes with empty data folders found their group.
  *
  * @param manual whether they do so only when an operator runs {@code nemcon group found}
- * @param peerTimeout how long they otherwise wait for voters that do not answer, and that may know the group
+ * @param peerTimeout how long they otherwise wait for observers, and a single node for members that were added later.
+ *     Listed voters are waited for without a limit
  */
 public record FoundingConfig(boolean manual, Duration peerTimeout) {
 
-    public static final FoundingConfig DEFAULT = new FoundingConfig(false, Duration.ofSeconds(30));
+    public static final FoundingConfig DEFAULT = new FoundingConfig(false, Duration.ofSeconds(5));
 
     /** @param forTrial whether the node names no group and no other machine can reach it, so that it need not wait */
     static FoundingConfig read(ConfigValues values, ConfigReader read, boolean forTrial) {

@@ -61,7 +61,8 @@ record MemberRules(List<Member> members, WireEndpoint leader) {
         return leaderFoundsAlone && votersBut(leader).isEmpty()
                 ? leader
                         + " is configured as a group of its own, so it could found a second group beside this one after"
-                        + " losing its disk: set group.founding=manual there, restart it, and repeat the command"
+                        + " losing its disk: list all future voters in its group.nodes or set group.founding=manual"
+                        + " there, restart it, and repeat the command"
                 : "";
     }
 

@@ -1,6 +1,5 @@
 package io.nemcon.server.raft;
 
-import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.server.peer.Founding;
 import io.nemcon.server.raft.rpc.GroupIdentity;
@@ -23,8 +22,11 @@ import org.slf4j.LoggerFactory;
  * election, and it refuses to vote. It always accepts a leader's entries, and is an ordinary member once it has some.
  * Thread-safe.
  *
+ * <p>It founds a group only when every listed voter has answered that its log is empty, however long that takes: a
+ * silent one may have the log of a group whose other nodes have lost their disks.
+ *
  * <p>A node that has heard from a peer that the group exists records that in its folder. It then founds a group only at
- * an operator's request, and only if all voters answer that their logs are empty too.
+ * an operator's request.
  *
  * <p>The only voter of a configuration has nobody to ask, but its group may have grown. Members that were added later
  * keep connecting to its address, so it listens for their greetings before it founds a group.
@@ -188,7 +190,7 @@ final class Founder implements GroupIdentity {
     }
 
     private void foundIfDue() {
-        if (state == Founding.WAITING && !groupExists && hasGrown()) {
+        if (state == Founding.WAITING && !groupExists && isKnownToAMember()) {
             setGroupExists(true);
         }
         Founding now = founding();
@@ -208,9 +210,9 @@ final class Founder implements GroupIdentity {
         }
     }
 
-    /** Whether the only voter of this configuration has heard from members that were added later. */
-    private boolean hasGrown() {
-        return isOnlyVoter(config) && (formerPeer().isPresent() || engine.node().getLeaderId() != null);
+    /** Whether a member has reached this node. It may have been added later, so that this node does not ask it. */
+    private boolean isKnownToAMember() {
+        return formerPeer().isPresent() || (isOnlyVoter(config) && engine.node().getLeaderId() != null);
     }
 
     private boolean hasListenedForPeers(Duration timeout) {
@@ -231,17 +233,12 @@ final class Founder implements GroupIdentity {
                     || waited.compareTo(OBSERVER_TIMEOUT) >= 0
                     || waited.compareTo(timeout) >= 0;
         }
-        if (formerPeer != null) {
-            logOnce("a peer has known this node with another data folder, so this node founds no group while " + silent
-                    + " may know the existing one");
-            return false;
-        }
         if (waited.compareTo(ANSWER_LIFETIME) >= 0) {
-            logOnce("this node's data folder is empty, and " + silent + " may know an existing group; it founds a new"
-                    + " one when they have answered, or after " + Durations.exact(timeout.toMillis())
-                    + " (group.foundingTimeout)");
+            logOnce("this node's data folder is empty, so it waits for " + silent + ", which may have the log of an"
+                    + " existing group: start all voters, or correct group.nodes. If a majority of an existing group"
+                    + " is lost for good, restore the group with --restore-from");
         }
-        return waited.compareTo(timeout) >= 0;
+        return false;
     }
 
     /**

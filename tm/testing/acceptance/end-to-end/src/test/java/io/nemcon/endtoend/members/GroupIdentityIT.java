@@ -33,6 +33,7 @@ import io.nemcon.xa.twophase.BranchXid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,31 @@ class GroupIdentityIT extends EndToEnd {
         } finally {
             lock.unlock();
         }
+    }
+
+    @Test
+    void twoEmptyNodesWaitForTheVoterThatIsDownAndThenLearnOfItsGroup() throws Exception {
+        createNodes(3);
+        nodes.startAll();
+        awaitRecordedGroup(2);
+        nodes.stop(2);
+        nodes.loseDisk(0);
+        nodes.loseDisk(1);
+
+        nodes.start(0, AT_ONCE);
+        nodes.start(1, AT_ONCE);
+
+        eventually().untilAsserted(() -> assertThat(status())
+                .contains("The group has not been founded", "Start " + nodes.address(2) + ", or correct group.nodes"));
+        nodes.start(2);
+        eventually().untilAsserted(() -> assertThat(status()).contains("from the data folder of " + nodes.address(2)));
+        assertThat(List.of(nodes.node(0), nodes.node(1)))
+                .allMatch(node -> node.state().term() == 0 && node.ledgerNode().groupId() == 0);
+    }
+
+    private void awaitRecordedGroup(int node) throws Exception {
+        Path identity = nodes.config(node).folder().resolve("identity");
+        eventually().until(() -> Files.readString(identity).contains("groupId="));
     }
 
     @Test
@@ -203,17 +229,17 @@ class GroupIdentityIT extends EndToEnd {
     void twoGroupsThatMeetAreACriticalProblemInBoth() throws Exception {
         createNodes(3);
         nodes.startAll();
-        nodes.awaitLeader();
-        Path identity = nodes.config(2).folder().resolve("identity");
-        eventually().until(() -> Files.readString(identity).contains("groupId="));
-        nodes.stop(2);
-        for (int node : List.of(0, 1)) {
-            nodes.loseDisk(node);
-        }
-        nodes.start(0, NO_WAIT);
-        nodes.start(1, NO_WAIT);
+        awaitRecordedGroup(2);
+        Path ofFirstGroup = nodes.loseDisk(2);
+        nodes.loseDisk(0);
+        nodes.loseDisk(1);
+        nodes.startAll();
+        awaitRecordedGroup(0);
+        awaitRecordedGroup(1);
+        nodes.loseDisk(2);
         nodes.awaitLeader();
 
+        Files.move(ofFirstGroup, nodes.config(2).folder(), StandardCopyOption.REPLACE_EXISTING);
         nodes.start(2);
 
         for (int asked : List.of(0, 2)) {
@@ -230,7 +256,7 @@ class GroupIdentityIT extends EndToEnd {
 
     @Test
     void aSingleNodeGetsASecondVoterOnlyWhenItCanNoLongerFoundAGroupByItself() throws Exception {
-        createNodes(2);
+        createNodes(3);
         String alone = "group.nodes=" + nodes.address(0);
         nodes.start(0, alone, AT_ONCE);
         nodes.start(1, alone, "group.join=true");
@@ -238,14 +264,18 @@ class GroupIdentityIT extends EndToEnd {
         long before = nextToken(shop);
         operator().expect(0, "member", "add", nodes.address(1));
 
-        assertThat(operator().expect(1, "member", "promote", nodes.address(1))).contains(MANUAL);
+        assertThat(operator().expect(1, "member", "promote", nodes.address(1)))
+                .contains("list all future voters in its group.nodes", MANUAL);
         nodes.stop(0);
-        nodes.start(0, alone, MANUAL);
+        nodes.start(0);
         eventually().untilAsserted(() -> operator().expect(0, "member", "promote", nodes.address(1)));
         eventually().untilAsserted(() -> assertThat(nextToken(shop)).isGreaterThan(before));
 
         nodes.stop(1);
         nodes.loseDisk(0);
+        nodes.start(0, AT_ONCE);
+        eventually().untilAsserted(() -> assertThat(status()).contains("a new group needs an answer from every voter"));
+        nodes.stop(0);
         nodes.start(0, alone, MANUAL, AT_ONCE);
         eventually().untilAsserted(() -> assertThat(status()).contains("nemcon group found"));
         assertThat(nodes.node(0).state().term()).isZero();
