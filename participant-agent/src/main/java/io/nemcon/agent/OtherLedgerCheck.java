@@ -1,16 +1,25 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.OtherLedgers;
+import io.nemcon.agent.internal.OtherLedgers.Sighting;
 import io.nemcon.client.AgentPort;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.ResourceName;
+import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports a risk to an application with an embedded ledger if another ledger uses or has used one of its databases. Agent
- * thread only, except for {@link #warning}.
+ * Refuses the locks of an embedded ledger while another instance of its application is connected to a database with a
+ * ledger of its own. Instances are recognized by the names of their client and their resource.
+ *
+ * <p>Each ledger shows one sign from its start, and a second one from its first lock. So a ledger that already takes locks
+ * goes on when another one arrives. It is refused only if that one has taken over the second sign, for example after a
+ * restart of the database. Thread-safe, except for {@link #runIfDue}.
  */
 final class OtherLedgerCheck {
 
@@ -22,106 +31,118 @@ final class OtherLedgerCheck {
 
     private final AgentPort port;
     private final RiskRegistry risks;
-    private final RecoverableResource resource;
+    private final String resource;
+    private final OtherLedgers signs;
+    private final String connectedSign;
+    private final String lockingSign;
+    private final ReentrantLock firstLock = new ReentrantLock();
 
     private long nextCheckNanos;
-    private boolean hasRun;
+    private volatile boolean takesLocks;
     private volatile String warning = "";
 
-    OtherLedgerCheck(AgentPort port, RecoverableResource resource) {
+    OtherLedgerCheck(AgentPort port, ResourceName resource, OtherLedgers signs) {
         this.port = port;
         this.risks = RiskRegistry.of(port.risks());
-        this.resource = resource;
+        this.resource = resource.value();
+        this.signs = signs;
+        this.connectedSign = "ledger/" + resource + "/" + port.clientName();
+        this.lockingSign = "locks/" + resource + "/" + port.clientName();
         this.nextCheckNanos = port.host().nanoTime();
     }
 
-    /** Returns the warning; empty if no other ledger was found. */
+    static boolean appliesTo(AgentPort port) {
+        return !port.ledgerFolder().isEmpty() && !port.isStandalone();
+    }
+
+    /** Returns what another connected instance means for transactions over several resources; empty if nothing. */
     String warning() {
         return warning;
     }
 
-    /** @param hasForeignBranch whether the scan has found another ledger's branch of this resource */
-    void runIfDue(GroupId ownGroup, boolean hasForeignBranch) {
+    /** Renews this ledger's signs, which end with a broken connection. Agent thread only. */
+    void runIfDue(GroupId own) {
         long nowNanos = port.host().nanoTime();
-        if (!applies() || !warning.isEmpty() || nowNanos - nextCheckNanos < 0) {
+        if (nowNanos - nextCheckNanos < 0) {
             return;
         }
         nextCheckNanos = nowNanos + INTERVAL_NANOS;
-        String sign = findSignOfOtherLedger(ownGroup);
-        if (sign.isEmpty() && hasForeignBranch) {
-            sign = "it has left a prepared branch";
-        }
-        if (!sign.isEmpty()) {
-            warning = "another ledger uses or has used this database (" + sign + "). An embedded ledger recovers only"
-                    + " its own transactions: if an instance is killed and its ledger's folder is lost, a transaction"
-                    + " can stay half committed, with its rows locked, until an operator finishes it. Locks do not"
-                    + " exclude other instances either. Give all instances one group (nemcon.group, or"
-                    + " NemconConfig.group), or keep each ledger's folder on a disk that outlives its instance";
-            risks.report(RISK, resource.name().value(), detailOf(sign));
+        try {
+            Sighting other = signs.announce(connectedSign, own);
+            updateWarning(other.found() && risks.hasSeveralResources());
+            if (takesLocks && signs.claim(lockingSign, own).found()) {
+                takesLocks = false;
+            } else if (other.equals(Sighting.NONE)) {
+                risks.withdraw(RISK, resource);
+            }
+        } catch (SQLException failed) {
+            LOG.debug("resource {} could not be checked for other ledgers", resource, failed);
         }
     }
 
-    private String findSignOfOtherLedger(GroupId ownGroup) {
-        try {
-            String sign = resource.signOfOtherLedger(ownGroup);
-            String obstacle = resource.whyLedgersMissEachOther();
-            if (sign.isEmpty() && obstacle.isEmpty()) {
-                risks.withdraw(RISK, resource.name().value());
-            } else if (sign.isEmpty()) {
-                risks.notChecked(
-                        RISK,
-                        resource.name().value(),
-                        "another ledger shows only by the rows of its commits, because " + obstacle);
-            }
-            hasRun = true;
-            return sign;
-        } catch (ResourceUnreachableException failed) {
-            onFailure(failed);
-            return "";
+    private void updateWarning(boolean needed) {
+        if (!needed) {
+            warning = "";
+        } else if (warning.isEmpty()) {
+            warning = "another ledger of " + port.clientName() + " is connected to this database. If an instance is"
+                    + " killed and its ledger's folder is lost, a transaction can stay half committed until an operator"
+                    + " finishes it. Give all instances one group (nemcon.group, or NemconConfig.group), or keep each"
+                    + " ledger's folder on a disk that outlives its instance";
+            LOG.warn("resource {}: {}", resource, warning);
         }
     }
 
     /**
-     * Throws if there is another ledger and that is refused. Otherwise it leaves this ledger's signs, so that an
-     * instance which starts at the next moment finds them.
+     * Asks the database, until one call has passed.
+     *
+     * @throws io.nemcon.client.risk.RiskRefusedException if another instance is connected
      */
-    void runBeforeRegistration() {
-        if (!applies() || !risks.refuses(RISK, resource.name().value())) {
+    void beforeLock() {
+        if (takesLocks) {
             return;
         }
-        String sign = "";
+        firstLock.lock();
         try {
-            GroupId ownGroup = new CoordinatorCalls(port).queryGroupId();
-            sign = resource.findOtherLedger(ownGroup);
-            sign = sign.isEmpty() ? resource.signOfOtherLedger(ownGroup) : sign;
-        } catch (ResourceUnreachableException | GroupUnreachableException failed) {
-            onFailure(failed);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            onFailure(interrupted);
-        }
-        if (!sign.isEmpty()) {
-            resource.close();
-            risks.check(RISK, resource.name().value(), detailOf(sign));
+            if (!takesLocks) {
+                requireNoOtherInstance();
+                takesLocks = true;
+            }
+        } finally {
+            firstLock.unlock();
         }
     }
 
-    private boolean applies() {
-        return !port.ledgerFolder().isEmpty() && !port.isStandalone();
+    private void requireNoOtherInstance() {
+        Sighting other = claimSigns();
+        if (other.found()) {
+            risks.check(
+                    RISK,
+                    resource,
+                    "another instance of " + port.clientName() + " is connected to this database with an embedded"
+                            + " ledger of its own, so both would get the same locks and deliver the same messages");
+        } else if (other.obstacle().isEmpty()) {
+            risks.withdraw(RISK, resource);
+        } else {
+            risks.notChecked(RISK, resource, other.obstacle());
+        }
     }
 
-    private String detailOf(String sign) {
-        return "another ledger uses or has used this database (" + sign + "). This ledger is in " + port.ledgerFolder()
-                + ". If there is only one instance, keep that folder on a disk that outlives it. If you have given up"
-                + " the other ledger on purpose, start once with " + RISK.id() + ":"
-                + resource.name().value()
-                + " among the accepted risks, and keep it there for seven days if that ledger has left rows";
-    }
-
-    private void onFailure(Exception failed) {
-        LOG.debug("resource {} could not be checked for other ledgers", resource.name(), failed);
-        if (!hasRun) {
-            risks.notChecked(RISK, resource.name().value(), JdbcPasswords.masked(String.valueOf(failed.getMessage())));
+    /** An interrupt that is pending does not skip the check, because a lock can be taken in spite of it. */
+    private Sighting claimSigns() {
+        boolean interrupted = Thread.interrupted();
+        try {
+            GroupId own = new CoordinatorCalls(port).queryGroupId();
+            Sighting other = signs.claim(connectedSign, own);
+            return other.equals(Sighting.NONE) ? signs.claim(lockingSign, own) : other;
+        } catch (SQLException | GroupUnreachableException failed) {
+            return new Sighting(false, JdbcPasswords.masked(String.valueOf(failed.getMessage())));
+        } catch (InterruptedException meanwhile) {
+            interrupted = true;
+            return new Sighting(false, "the thread was interrupted");
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

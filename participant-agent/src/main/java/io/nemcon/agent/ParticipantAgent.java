@@ -62,6 +62,9 @@ public final class ParticipantAgent implements AutoCloseable {
         this.settings = settings;
         this.disconnectedSessions = new DisconnectedSessions(port.host());
         this.foreignBranches = new ForeignBranches(port.host());
+        if (OtherLedgerCheck.appliesTo(port)) {
+            port.beforeEachLock(() -> agents.values().forEach(ResourceAgent::beforeLock));
+        }
         port.onAgentNews(new AgentPort.AgentNews() {
             @Override
             public void wanted(List<ResourceName> resources) {
@@ -117,19 +120,6 @@ public final class ParticipantAgent implements AutoCloseable {
         foreignBranches.registerAgent(resource.name(), agent::wakeForEvidenceLookup);
         port.recovers(resource.name(), true);
         agent.start();
-    }
-
-    /**
-     * Looks for another ledger in a resource that is about to be registered, if the client refuses the risk
-     * {@code shared-embedded-ledger}. Otherwise the resource's agent does that later. A refused resource is closed, and
-     * the other ledger does not notice it.
-     *
-     * @throws io.nemcon.client.risk.RiskRefusedException if another ledger uses or has used it
-     */
-    public void requireOnlyLedger(RecoverableResource resource) {
-        if (!agents.containsKey(resource.name())) {
-            new OtherLedgerCheck(port, resource).runBeforeRegistration();
-        }
     }
 
     /** Sets what {@link #retire} runs for a registered resource. It has to close the resource's data source. */

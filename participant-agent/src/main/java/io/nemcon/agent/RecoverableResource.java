@@ -294,27 +294,6 @@ public interface RecoverableResource extends AutoCloseable {
         return null;
     }
 
-    /** Like {@link #signOfOtherLedger}, but leaves no sign of this ledger, and need not look at rows. */
-    default String findOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
-        return "";
-    }
-
-    /**
-     * Describes a sign that another ledger uses or has used this database; empty if there is none. Only the agents of
-     * embedded ledgers call it, every few seconds, and the call may leave such a sign of this ledger.
-     */
-    default String signOfOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
-        return "";
-    }
-
-    /**
-     * Says what has kept {@link #signOfOtherLedger} from leaving this ledger's signs, such as a missing privilege; empty if
-     * nothing has. Sends nothing.
-     */
-    default String whyLedgersMissEachOther() {
-        return "";
-    }
-
     /**
      * Whether one of these branches, which are not prepared, has left a commit marker. Writes nothing. The answer false
      * proves nothing.

@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -109,8 +110,13 @@ final class ResourceAgent implements AutoCloseable {
     private final EvidenceLookup evidenceLookup;
     private final ForeignBranchReports foreignReports;
     private final RestoreHolds holds;
-    private final OtherLedgerCheck otherLedgerCheck;
     private final PrimaryWatch primaryWatch;
+
+    /** Null if the resource is no database. */
+    private final @Nullable OtherLedgers otherLedgers;
+
+    /** Null unless the resource is a database of an application with a ledger folder. */
+    private final @Nullable OtherLedgerCheck otherLedgerCheck;
 
     private final CounterRow counterRow;
 
@@ -236,7 +242,10 @@ final class ResourceAgent implements AutoCloseable {
         this.evidenceLookup = new EvidenceLookup(host, resource, foreignBranches);
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
-        this.otherLedgerCheck = new OtherLedgerCheck(port, resource);
+        this.otherLedgers = resource instanceof OtherLedgers.Owner database ? database.otherLedgers() : null;
+        this.otherLedgerCheck = otherLedgers != null && OtherLedgerCheck.appliesTo(port)
+                ? new OtherLedgerCheck(port, resource.name(), otherLedgers)
+                : null;
         this.primaryWatch = new PrimaryWatch(port, coordinator, resource);
         CounterReader<?> counters = resource instanceof CounterReader.Owner<?> owner ? owner.counters() : null;
         CountedDatabase counted = counters == null ? null : counters.countedDatabase();
@@ -450,8 +459,8 @@ final class ResourceAgent implements AutoCloseable {
         try {
             foreignReports.sendWithEvidence();
             boolean connected = evidenceLookup.runDueLookups(suspended || !identityMismatch.isEmpty());
-            if (connected && active && groupId != null) {
-                otherLedgerCheck.runIfDue(groupId, foreignReports.hasForeignBranches());
+            if (connected && active && groupId != null && otherLedgerCheck != null) {
+                otherLedgerCheck.runIfDue(groupId);
             }
         } finally {
             if (standby && needed) {
@@ -465,13 +474,20 @@ final class ResourceAgent implements AutoCloseable {
      * ParticipantAgent#warnings}.
      */
     String warning() {
-        String warning = otherLedgerCheck.warning();
+        String warning = otherLedgerCheck == null ? "" : otherLedgerCheck.warning();
         if (!foreignReports.hasForeignBranches()) {
             return warning;
         }
         return (warning.isEmpty() ? "" : warning + "; ")
                 + "another group or ledger has left a branch prepared, which holds its locks until it is finished:"
                 + " see the FOREIGN_BRANCH incident";
+    }
+
+    /** See {@link OtherLedgerCheck#beforeLock}. May be called by any thread. */
+    void beforeLock() {
+        if (otherLedgerCheck != null) {
+            otherLedgerCheck.beforeLock();
+        }
     }
 
     /** This may open the connection, whose restore check must not be lost. */
@@ -861,6 +877,9 @@ final class ResourceAgent implements AutoCloseable {
         }
         if (redoShipping != null) {
             redoShipping.close();
+        }
+        if (otherLedgers != null) {
+            otherLedgers.close();
         }
         if (stopped.isDone()) {
             resource.close();

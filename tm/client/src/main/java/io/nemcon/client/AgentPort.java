@@ -32,6 +32,11 @@ public interface AgentPort {
         return Risks.NONE;
     }
 
+    /** Returns the client's {@linkplain NemconConfig#name(String) name}. */
+    default String clientName() {
+        return "";
+    }
+
     /** Folder of the embedded ledger; empty with a group, or with a ledger in memory. */
     default String ledgerFolder() {
         return "";
@@ -120,6 +125,9 @@ public interface AgentPort {
 
     /** Tells the client whether this process recovers a resource, before the group has registered that. */
     default void recovers(ResourceName resource, boolean recovers) {}
+
+    /** Sets what runs on the application's thread before it asks for a lock or stands in an election. It may throw. */
+    default void beforeEachLock(Runnable check) {}
 
     /** Sets the listener for notifications. Called once, when the agent is created. */
     void onAgentNews(AgentNews listener);

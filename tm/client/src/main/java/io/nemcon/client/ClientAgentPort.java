@@ -33,6 +33,7 @@ final class ClientAgentPort implements AgentPort {
     private static final Logger LOG = LoggerFactory.getLogger(ClientAgentPort.class);
 
     private final Host host;
+    private final String clientName;
     private final String ledgerFolder;
     private final boolean embedded;
     private final boolean standalone;
@@ -54,6 +55,7 @@ final class ClientAgentPort implements AgentPort {
         this.risks = risks;
         Path folder = config.folder();
         this.host = host;
+        this.clientName = config.name();
         this.ledgerFolder = folder == null ? "" : folder.toAbsolutePath().toString();
         this.embedded = folder != null || config.isInMemory();
         this.standalone = config.kind() == SessionKind.AGENT;
@@ -70,6 +72,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public Risks risks() {
         return risks;
+    }
+
+    @Override
+    public String clientName() {
+        return clientName;
     }
 
     @Override
@@ -163,6 +170,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public void recovers(ResourceName resource, boolean recovers) {
         sessions.recovers(resource, recovers);
+    }
+
+    @Override
+    public void beforeEachLock(Runnable check) {
+        sessions.claims().checkedBy(check);
     }
 
     @Override

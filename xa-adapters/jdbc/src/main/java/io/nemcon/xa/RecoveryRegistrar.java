@@ -22,7 +22,6 @@ public interface RecoveryRegistrar {
         return false;
     }
 
-    /** See {@link ParticipantAgent#requireOnlyLedger}. */
     default void requireOnlyLedger(RecoverableResource resource) {}
 
     /** See {@link ParticipantAgent#onRetire}. */
@@ -83,11 +82,6 @@ public interface RecoveryRegistrar {
             @Override
             public boolean isRegistered(ResourceName name) {
                 return agent.vitals().stream().anyMatch(one -> one.resource().equals(name));
-            }
-
-            @Override
-            public void requireOnlyLedger(RecoverableResource resource) {
-                agent.requireOnlyLedger(resource);
             }
 
             @Override

@@ -5,6 +5,7 @@ import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
+import io.nemcon.client.session.LockClaims;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.CommandCodec;
@@ -25,6 +26,7 @@ import java.util.Set;
 final class TransactionLocks {
 
     private final Host host;
+    private final LockClaims claims;
     private final TransactionSlot slot;
     private final TransactionDeadline deadline;
     private final BranchList branches;
@@ -39,6 +41,7 @@ final class TransactionLocks {
 
     TransactionLocks(TransactionSlot slot, TransactionParts parts) {
         this.host = parts.environment().host();
+        this.claims = parts.environment().sessions().claims();
         this.slot = slot;
         this.deadline = parts.deadline();
         this.branches = parts.branches();
@@ -56,6 +59,7 @@ final class TransactionLocks {
         if (missing.isEmpty()) {
             return true;
         }
+        claims.requireAllowed();
         refuseIfSnapshotTaken(slot.gtrid(), branches, missing);
         LocalModeLocks.checkBeforeLock(slot.gtrid(), branches.all());
         if (currentLocks().size() >= CommandCodec.TOKENS_MAX) {

@@ -65,6 +65,7 @@ public final class Claiming {
     }
 
     LockClaim claim(LockCommand.Acquire acquire) throws SessionException {
+        sessions.claims().requireAllowed();
         return sessions.claims().claim(acquire);
     }
 

@@ -40,6 +40,7 @@ final class GroupElection implements Election {
         if (kept != null) {
             return CompletableFuture.completedFuture(new Led(claiming, holds, kept));
         }
+        sessions.claims().requireAllowed();
         CompletableFuture<Leadership> elected = new CompletableFuture<>();
         stand(elected, claiming.acquire(claiming.numberOfItsOwn(), wants, true, Duration.ZERO, address));
         return elected;

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * This process's claims on locks. A claim is sent until it is answered, which its number makes safe. The group tells of
- * grants; in case that gets lost, waiting claims are also looked up every second. Thread-safe. Only {@link #claim} may
+ * grants; in case that gets lost, waiting claims are also looked up every second. Thread-safe. {@link #claim} may
  * block, while a new session is opened.
  */
 public final class LockClaims {
@@ -41,6 +41,7 @@ public final class LockClaims {
     private final AtomicBoolean releaseScheduled = new AtomicBoolean();
 
     private volatile MetricSink metrics = MetricSink.NONE;
+    private volatile Runnable check = () -> {};
 
     LockClaims(Sessions sessions) {
         this.sessions = sessions;
@@ -49,6 +50,20 @@ public final class LockClaims {
     /** Sets what measures how long threads wait. Until then nothing does. */
     public void measuredBy(MetricSink sink) {
         metrics = sink;
+    }
+
+    /** Sets what {@link #requireAllowed} runs. */
+    public void checkedBy(Runnable check) {
+        this.check = check;
+    }
+
+    /**
+     * Has to precede each claim of the application. May block until it has passed once.
+     *
+     * @throws io.nemcon.client.risk.RiskRefusedException if this ledger's locks would not exclude another instance
+     */
+    public void requireAllowed() {
+        check.run();
     }
 
     /** Returns the number of claims that are held. */

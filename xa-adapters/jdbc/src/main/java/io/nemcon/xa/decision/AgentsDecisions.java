@@ -8,7 +8,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionRows.Row;
 import io.nemcon.xa.engine.SessionRecord;
-import io.nemcon.xa.ledgers.LedgerRows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -139,15 +138,6 @@ public final class AgentsDecisions implements DecisionRecords {
             }
             return commits;
         });
-    }
-
-    /**
-     * Describes a recent row that an application with another coordinator's ledger has written; empty if there is none.
-     */
-    public String signOfOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
-        return run((table, connection) -> table.exists(connection) && table.hasWritePrivileges(connection)
-                ? new LedgerRows(table.name(), "gtrid", false, "decided_at").signOfOther(connection, ownGroup)
-                : "");
     }
 
     private <T> T run(TableTask<T> task) throws ResourceUnreachableException {

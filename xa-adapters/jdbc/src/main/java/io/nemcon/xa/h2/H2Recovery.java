@@ -4,7 +4,6 @@ import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -34,7 +33,6 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
     private final Door connections;
     private final H2PreparedBranches preparedBranches;
     private final AgentsDecisions decisions;
-    private final H2LastLedger lastLedger = new H2LastLedger();
 
     /** Whether the database identity that {@link #place} last returned included the random id. */
     private boolean databaseIdReported;
@@ -180,17 +178,6 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
     @Override
     public boolean hasWitness() {
         return false;
-    }
-
-    @Override
-    public String signOfOtherLedger(GroupId ownLedger) throws ResourceUnreachableException {
-        String evidence = ask(open -> lastLedger.recordAndDescribePrevious(open, ownLedger));
-        return evidence.isEmpty() ? decisions.signOfOtherLedger(ownLedger) : evidence;
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return lastLedger.obstacle();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.agent.RecoverableResource;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -13,8 +12,6 @@ import java.util.List;
 
 /** Finds the traces of each mode in H2. */
 public final class H2RecoveryDialect implements RecoveryDialect {
-
-    private final H2LastLedger ledgerSigns = new H2LastLedger();
 
     @Override
     public boolean accepts(Connection connection) throws SQLException {
@@ -50,20 +47,5 @@ public final class H2RecoveryDialect implements RecoveryDialect {
         return mode == Mode.UNDO
                 ? new UndoRecovery(settings, new H2UndoLog())
                 : new H2Recovery(settings, settings::connect, new H2PreparedBranches(new H2XaDataSource(settings)));
-    }
-
-    @Override
-    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
-        return H2LastLedger.describeOther(connection, own);
-    }
-
-    @Override
-    public String showLedger(Connection connection, GroupId own) throws SQLException {
-        return ledgerSigns.recordAndDescribePrevious(connection, own);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerSigns.obstacle();
     }
 }

@@ -52,8 +52,6 @@ final class H2UndoLog implements UndoLog {
 
     private final DecisionTable decisions = new DecisionTable();
 
-    private final H2LastLedger lastLedger = new H2LastLedger();
-
     private final ReachedNumber positionTracker = new ReachedNumber();
 
     /**
@@ -238,16 +236,6 @@ final class H2UndoLog implements UndoLog {
         String message = String.valueOf(error.getMessage());
         int statement = message.indexOf("; SQL statement:");
         return (statement < 0 ? message : message.substring(0, statement)).replace('\n', ' ');
-    }
-
-    @Override
-    public String evidenceOfOtherLedger(Connection connection, boolean pooled, GroupId ownLedger) throws SQLException {
-        return lastLedger.recordAndDescribePrevious(connection, ownLedger);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return lastLedger.obstacle();
     }
 
     @Override

@@ -5,10 +5,7 @@ import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -17,7 +14,6 @@ import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.failover.FailoverDialect;
-import io.nemcon.xa.recovery.LedgerSigns;
 import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
@@ -35,14 +31,6 @@ final class LocalRecovery implements ModeRecovery {
     private final AdapterSettings settings;
     private final SharedConnection connection;
 
-    /**
-     * Holds the sign of an embedded ledger. The agent's own connection is closed now and then, so a ledger that starts just
-     * then finds the sign only some seconds later. A client that refuses the risk therefore opens another one.
-     */
-    private final SharedConnection signHolder;
-
-    private final LedgerSigns ledgerSigns;
-
     private final AgentsDecisions decisions;
     private final CheckedServer checked;
     private final @Nullable FailoverDialect failover;
@@ -58,14 +46,6 @@ final class LocalRecovery implements ModeRecovery {
         this.failover = failover;
         this.settings = settings;
         this.connection = connection;
-        boolean needsLastingSign = failover != null
-                && settings.sideConnections() == null
-                && RiskRegistry.of(settings.risks())
-                        .refuses(
-                                RiskKind.SHARED_EMBEDDED_LEDGER, settings.name().value());
-        this.signHolder =
-                needsLastingSign ? new SharedConnection(settings::connect, settings.verifyTimeout()) : connection;
-        this.ledgerSigns = new LedgerSigns(settings);
         this.checked = new CheckedServer(this::withConnection, table);
         this.decisions = new AgentsDecisions(table, checked, settings.verifyTimeout());
     }
@@ -153,26 +133,5 @@ final class LocalRecovery implements ModeRecovery {
     @Override
     public void close() {
         connection.release();
-        signHolder.release();
-    }
-
-    @Override
-    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
-        String connected = showLedger(own);
-        return connected.isEmpty() ? decisions.signOfOtherLedger(own) : connected;
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerSigns.obstacle();
-    }
-
-    /** Rows show another ledger only after it has committed to several databases. These signs show it at once. */
-    private String showLedger(GroupId own) throws ResourceUnreachableException {
-        try {
-            return signHolder.run(open -> ledgerSigns.signOfOther(open, own));
-        } catch (SQLException e) {
-            throw new ResourceUnreachableException("resource " + name(), e);
-        }
     }
 }

@@ -1,67 +1,73 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.core.id.GroupId;
+import io.nemcon.xa.recovery.LedgerLocks;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 
 /**
- * Lets the embedded ledgers that use a MariaDB or MySQL database see each other, by named locks of their agents'
- * sessions. Such locks are exclusive and can't be listed. So an agent holds one that is named after its ledger, and the
- * first free one of two that all ledgers know.
+ * The named locks of MariaDB and MySQL are exclusive and can't be listed. So a sign consists of two that one session
+ * holds: one that is named after its ledger, and the first free one of two that all ledgers know.
  */
-final class InnoDbLedgerLocks {
+final class InnoDbLedgerLocks implements LedgerLocks {
 
-    private static final String CONNECTED = "another embedded ledger is connected";
+    /** The SQL literals of the locks of one sign. They are valid for a whole server, so they include the database. */
+    private record Names(String ledger, String first, String second) {
 
-    /** Set if the server has no named locks, as in a Galera cluster. */
-    private volatile boolean refused;
-
-    /** Takes this ledger's locks, and describes those of another one; empty if there are none. */
-    String signOfOther(Connection connection, GroupId own) throws SQLException {
-        if (refused) {
-            return "";
+        static Names of(Connection connection, String name, GroupId own) throws SQLException {
+            String prefix = "'nemcon-" + Integer.toHexString(Objects.hashCode(connection.getCatalog())) + "-"
+                    + Integer.toHexString(name.hashCode()) + "-";
+            return new Names(prefix + own + "'", prefix + "first'", prefix + "second'");
         }
-        String prefix = prefixOf(connection);
-        String ledger = prefix + own + "'";
-        String first = prefix + "first'";
-        String second = prefix + "second'";
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SELECT CASE WHEN IS_FREE_LOCK(" + ledger + ") = 0 THEN 0 WHEN GET_LOCK(" + ledger
-                    + ", 0) = 0 THEN 0 WHEN GET_LOCK(" + first + ", 0) = 1 THEN 1 ELSE GET_LOCK(" + second
-                    + ", 0) END");
-            try (ResultSet row = statement.executeQuery("SELECT IS_USED_LOCK(" + first + ") <> IS_USED_LOCK(" + ledger
-                    + ") OR IS_USED_LOCK(" + second + ") <> IS_USED_LOCK(" + ledger + ")")) {
-                return row.next() && row.getBoolean(1) ? CONNECTED : "";
-            }
+    }
+
+    /** A Galera cluster has no named locks. */
+    @Override
+    public String obstacle(Connection connection) throws SQLException {
+        try {
+            Queries.text(connection, "SELECT GET_LOCK('nemcon-trial', 0) + RELEASE_LOCK('nemcon-trial')");
+            return "";
         } catch (SQLException e) {
             if (!MariaDbErrors.isRefusal(e)) {
                 throw e;
             }
-            refused = true;
-            return "";
+            return "the server refuses GET_LOCK";
         }
     }
 
-    /** Says why {@link #signOfOther} leaves no sign; empty if it does. */
-    String obstacle() {
-        return refused ? "the server refuses GET_LOCK" : "";
-    }
-
-    /** Like {@link #signOfOther}, but takes no lock. */
-    static String findOther(Connection connection, GroupId own) throws SQLException {
-        String prefix = prefixOf(connection);
-        String holder = "IFNULL(IS_USED_LOCK(" + prefix + own + "'), 0)";
-        String other = Queries.text(
+    /** A session that takes a lock twice has to release it twice, so each is taken only if it is not held here. */
+    @Override
+    public void take(Connection connection, String name, GroupId own) throws SQLException {
+        Names locks = Names.of(connection, name, own);
+        Queries.text(
                 connection,
-                "SELECT IS_USED_LOCK(" + prefix + "first') <> " + holder + " OR IS_USED_LOCK(" + prefix + "second') <> "
-                        + holder);
-        return "1".equals(other) ? CONNECTED : "";
+                "SELECT CASE WHEN IF(" + isHeldHere(locks.ledger()) + ", 1, GET_LOCK(" + locks.ledger() + ", 0)) = 0"
+                        + " THEN 0 WHEN " + isHeldHere(locks.first()) + " OR " + isHeldHere(locks.second())
+                        + " THEN 1 WHEN GET_LOCK(" + locks.first() + ", 0) = 1 THEN 1 ELSE GET_LOCK(" + locks.second()
+                        + ", 0) END");
     }
 
-    private static String prefixOf(Connection connection) throws SQLException {
-        return "'nemcon-" + Integer.toHexString(Objects.hashCode(connection.getCatalog())) + "-";
+    private static String isHeldHere(String lock) {
+        return "IS_USED_LOCK(" + lock + ") = CONNECTION_ID()";
+    }
+
+    @Override
+    public void release(Connection connection, String name, GroupId own) throws SQLException {
+        Names locks = Names.of(connection, name, own);
+        Queries.text(
+                connection,
+                "SELECT RELEASE_LOCK(" + locks.first() + "), RELEASE_LOCK(" + locks.second() + "), RELEASE_LOCK("
+                        + locks.ledger() + ")");
+    }
+
+    /** Asks twice, because another session of this ledger may release its sign in the middle of a query. */
+    @Override
+    public boolean isHeldByOther(Connection connection, String name, GroupId own) throws SQLException {
+        Names locks = Names.of(connection, name, own);
+        String holder = "IFNULL(IS_USED_LOCK(" + locks.ledger() + "), 0)";
+        String query = "SELECT IS_USED_LOCK(" + locks.first() + ") <> " + holder + " OR IS_USED_LOCK(" + locks.second()
+                + ") <> " + holder;
+        return "1".equals(Queries.text(connection, query)) && "1".equals(Queries.text(connection, query));
     }
 }

@@ -1,10 +1,10 @@
 package io.nemcon.xa.mariadb;
 
 import io.nemcon.agent.RecoverableResource;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.mariadb.undo.ServerKind;
+import io.nemcon.xa.recovery.LedgerLocks;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
@@ -27,8 +27,6 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     /** Finds an installation that only captures changes for a redo log. */
     private static final String REDO_CAPTURE = "SELECT 1 FROM information_schema.ROUTINES"
             + " WHERE ROUTINE_SCHEMA = DATABASE() AND ROUTINE_NAME = 'nemcon_keep'";
-
-    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
 
     /** Whether MySQL lets this user list prepared branches; null if that has to be found out. */
     private @Nullable Boolean mayRecover;
@@ -145,17 +143,7 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     }
 
     @Override
-    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
-        return InnoDbLedgerLocks.findOther(connection, own);
-    }
-
-    @Override
-    public String showLedger(Connection connection, GroupId own) throws SQLException {
-        return ledgerLocks.signOfOther(connection, own);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerLocks.obstacle();
+    public LedgerLocks ledgerLocks() {
+        return new InnoDbLedgerLocks();
     }
 }

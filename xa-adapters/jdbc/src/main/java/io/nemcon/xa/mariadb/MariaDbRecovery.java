@@ -10,7 +10,6 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.MariaDbInspection.PreparedRow;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
@@ -232,14 +231,6 @@ final class MariaDbRecovery extends XaRecovery {
             sweep.remove(inspection, group, branches);
             return ACKNOWLEDGED;
         });
-    }
-
-    @Override
-    String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException {
-        return server.isThere(table)
-                ? new LedgerRows(table.name(), "branch", true, "prepared_at DIV 1000")
-                        .signOfOther(server.connection(), own)
-                : "";
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.internal.DatabaseRisks;
-import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.mariadb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.mariadb.undo.NewTables;
 import io.nemcon.xa.redo.ReachedNumber;
@@ -55,7 +54,6 @@ final class MariaDbUndoLog implements UndoLog {
     private final String place;
 
     private final MariaDbDecisionTable decisions;
-    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
 
     /**
      * Whether the triggers' own count of images is right as long as no statement fails, as the last look for damage has
@@ -435,19 +433,6 @@ final class MariaDbUndoLog implements UndoLog {
     @Override
     public List<String> missingSafeguards(Connection connection) throws SQLException {
         return limitations(connection);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerLocks.obstacle();
-    }
-
-    @Override
-    public String evidenceOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
-        String sign = ledgerLocks.signOfOther(connection, own);
-        return sign.isEmpty()
-                ? new LedgerRows(place + "nemcon_branches", "gtrid", true, "since").signOfOther(connection, own)
-                : sign;
     }
 
     @Override

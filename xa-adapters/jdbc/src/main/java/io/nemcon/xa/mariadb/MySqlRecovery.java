@@ -10,7 +10,6 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.ledgers.LedgerRows;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
@@ -128,13 +127,6 @@ final class MySqlRecovery extends XaRecovery implements BatchedMarkers {
             }
             return ACKNOWLEDGED;
         });
-    }
-
-    @Override
-    String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException {
-        return rows.number(server.connection()) == null
-                ? ""
-                : new LedgerRows(rows.name(), "branch", false, "prepared_at").signOfOther(server.connection(), own);
     }
 
     @Override

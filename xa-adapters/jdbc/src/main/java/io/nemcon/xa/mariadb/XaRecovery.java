@@ -4,7 +4,6 @@ import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -37,7 +36,6 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     private final AdapterSettings settings;
     private final MariaDbKeeping keeping;
     private final AgentsDecisions decisions;
-    private final InnoDbLedgerLocks ledgerLocks = new InnoDbLedgerLocks();
 
     /** When each branch was seen first, because the server does not tell its age. */
     private final Map<String, Long> seenSinceNanos = new HashMap<>();
@@ -51,9 +49,6 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
 
     /** Returns the table of an application that uses this database in local mode. */
     abstract DecisionTable decisionTable(Connection connection) throws SQLException;
-
-    /** Describes a recent commit marker of another ledger; empty if there is none. */
-    abstract String markerOfOtherLedger(MariaDbInspection server, GroupId own) throws SQLException;
 
     /** Returns the branch's XID as the XA statements take it. */
     abstract String xid(BranchId branch);
@@ -180,20 +175,6 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     @Override
     public final boolean commitsDurably(Listed branch) {
         return true;
-    }
-
-    @Override
-    public final String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
-        String sign = ask(server -> {
-            String connected = ledgerLocks.signOfOther(server.connection(), own);
-            return connected.isEmpty() ? markerOfOtherLedger(server, own) : connected;
-        });
-        return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;
-    }
-
-    @Override
-    public final String whyLedgersMissEachOther() {
-        return ledgerLocks.obstacle();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
@@ -30,7 +29,6 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     private final LeftReports reports;
     private final UnknownIdentity unknownIdentity;
     private final AgentsDecisions decisions;
-    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
     /** The role whose branches this session could not end; empty if there was none. Agent thread only. */
     private String hinderingRole = "";
 
@@ -206,17 +204,6 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     @Override
     public boolean commitsDurably(Listed branch) {
         return true;
-    }
-
-    @Override
-    public String signOfOtherLedger(GroupId own) throws ResourceUnreachableException {
-        String sign = ask(open -> ledgerSigns.signOfOther(open.connection(), open.isPooled(), own));
-        return sign.isEmpty() ? decisions.signOfOtherLedger(own) : sign;
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerSigns.obstacle();
     }
 
     @Override

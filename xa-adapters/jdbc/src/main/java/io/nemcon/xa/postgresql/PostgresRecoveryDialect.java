@@ -1,8 +1,8 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.RecoverableResource;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.recovery.LedgerLocks;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
@@ -31,8 +31,6 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
     private static final String PREPARED = "select gid from pg_prepared_xacts where database = current_database()";
 
     private boolean hasPreparedView;
-
-    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
 
     @Override
     public boolean accepts(Connection connection) throws SQLException {
@@ -88,18 +86,7 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
     }
 
     @Override
-    public String findOtherLedger(Connection connection, GroupId own) throws SQLException {
-        return PostgresLedgerSigns.findOther(connection, own);
-    }
-
-    @Override
-    public String showLedger(Connection connection, GroupId own) throws SQLException {
-        boolean mayBePooled = true; // Plain JDBC does not show a pooler.
-        return ledgerSigns.signOfOther(connection, mayBePooled, own);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerSigns.obstacle();
+    public LedgerLocks ledgerLocks() {
+        return new PostgresLedgerLocks();
     }
 }

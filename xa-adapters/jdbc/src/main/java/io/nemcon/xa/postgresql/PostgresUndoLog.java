@@ -38,7 +38,6 @@ final class PostgresUndoLog implements UndoLog {
     private static final String NOT_CHANGED = "The row was not changed by others.";
 
     private final PostgresUndoSchema schema = new PostgresUndoSchema();
-    private final PostgresLedgerSigns ledgerSigns = new PostgresLedgerSigns();
     private final PostgresDecisionTable decisions = new PostgresDecisionTable();
 
     /** Position after which {@link #listOldFinished} continues. */
@@ -337,16 +336,6 @@ final class PostgresUndoLog implements UndoLog {
                         ? "; the undo log has to be written, so use a writable primary, and do not make a transaction read-only"
                                 + " after it has written"
                         : "");
-    }
-
-    @Override
-    public String evidenceOfOtherLedger(Connection connection, boolean pooled, GroupId own) throws SQLException {
-        return ledgerSigns.signOfOther(connection, pooled, own);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return ledgerSigns.obstacle();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.WitnessedBranch;
+import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * because those of different modes cannot be compared. Used by one thread at a time; {@link #close} may be called by
  * another.
  */
-public final class AllModesRecovery implements RecoverableResource, BatchedMarkers, AgentsCounters.Owner {
+public final class AllModesRecovery
+        implements RecoverableResource, BatchedMarkers, AgentsCounters.Owner, OtherLedgers.Owner {
 
     private final ModeRecovery configured;
     private final SecondaryModes others;
@@ -267,21 +269,8 @@ public final class AllModesRecovery implements RecoverableResource, BatchedMarke
     }
 
     @Override
-    public String findOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
-        return configured.withConnection(connection -> {
-            RecoveryDialect dialect = RecoveryDialect.of(connection);
-            return dialect == null ? "" : dialect.findOtherLedger(connection, ownGroup);
-        });
-    }
-
-    @Override
-    public String signOfOtherLedger(GroupId ownGroup) throws ResourceUnreachableException {
-        return configured.signOfOtherLedger(ownGroup);
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return configured.whyLedgersMissEachOther();
+    public OtherLedgers otherLedgers() {
+        return new LedgerSigns(configured);
     }
 
     @Override

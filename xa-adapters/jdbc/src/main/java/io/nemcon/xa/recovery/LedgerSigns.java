@@ -1,38 +1,104 @@
 package io.nemcon.xa.recovery;
 
+import io.nemcon.agent.ResourceUnreachableException;
+import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.core.id.GroupId;
-import io.nemcon.xa.internal.DatabaseRisks;
+import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lets embedded ledgers notice each other in a database that is reached with plain JDBC. Agent thread only. */
-public final class LedgerSigns {
+/** Shows the signs of a ledger as session locks, in any mode. */
+final class LedgerSigns implements OtherLedgers {
 
-    private final boolean inMemory;
-    private @Nullable RecoveryDialect dialect;
-    private String obstacle = "";
+    /** Matches the URLs of databases that other processes can use at the same time. */
+    private static final Pattern SERVER = Pattern.compile("//|@|AUTO_SERVER=TRUE", Pattern.CASE_INSENSITIVE);
 
-    public LedgerSigns(AdapterSettings settings) {
-        this.inMemory = new DatabaseRisks(settings).isInMemory();
+    private final ModeRecovery agent;
+    private final SharedConnection claims;
+
+    private volatile @Nullable LedgerLocks locks;
+
+    /** The answer to every question, once the database is known to have no such locks. */
+    private volatile @Nullable Sighting withoutLocks;
+
+    private interface Look {
+        boolean findsOther(LedgerLocks locks) throws SQLException;
     }
 
-    /** Leaves this ledger's signs on a primary, and describes one of another ledger; empty if there is none. */
-    public String signOfOther(Connection connection, GroupId own) throws SQLException {
-        RecoveryDialect known = dialect == null ? RecoveryDialect.of(connection) : dialect;
-        dialect = known;
-        if (known == null) {
-            obstacle = inMemory ? "" : "Nemcon has no adapter that could leave a sign in this database";
-            return "";
+    LedgerSigns(ModeRecovery agent) {
+        AdapterSettings settings = agent.settings();
+        this.agent = agent;
+        this.claims = new SharedConnection(settings::connect, settings.verifyTimeout());
+    }
+
+    @Override
+    public Sighting announce(String name, GroupId own) throws SQLException {
+        Sighting known = withoutLocks;
+        if (known != null) {
+            return known;
         }
-        String sign = known.isReadOnlyServer(connection) ? "" : known.showLedger(connection, own);
-        obstacle = known.whyLedgersMissEachOther();
-        return sign;
+        try {
+            return agent.withConnection(connection -> look(connection, usable -> {
+                usable.take(connection, name, own);
+                return usable.isHeldByOther(connection, name, own);
+            }));
+        } catch (ResourceUnreachableException failed) {
+            throw new SQLException(failed.getMessage(), failed);
+        }
     }
 
-    /** See {@link io.nemcon.agent.RecoverableResource#whyLedgersMissEachOther}. */
-    public String obstacle() {
-        return obstacle;
+    @Override
+    public Sighting claim(String name, GroupId own) throws SQLException {
+        Sighting known = withoutLocks;
+        if (known != null) {
+            return known;
+        }
+        Sighting sighting = claims.run(connection -> look(connection, usable -> {
+            if (usable.isHeldByOther(connection, name, own)) {
+                return true;
+            }
+            usable.take(connection, name, own);
+            return usable.isHeldByOther(connection, name, own);
+        }));
+        if (withoutLocks != null) {
+            claims.release();
+        }
+        return sighting;
+    }
+
+    @Override
+    public void release(String name, GroupId own) throws SQLException {
+        if (withoutLocks == null) {
+            claims.run(connection -> look(connection, usable -> {
+                usable.release(connection, name, own);
+                return false;
+            }));
+        }
+    }
+
+    private Sighting look(Connection connection, Look look) throws SQLException {
+        LedgerLocks known = locks;
+        if (known == null) {
+            RecoveryDialect dialect = RecoveryDialect.of(connection);
+            known = dialect == null ? null : dialect.ledgerLocks();
+            locks = known;
+        }
+        if (known == null) {
+            Sighting answer = SERVER.matcher(agent.settings().url()).find()
+                    ? new Sighting(false, "Nemcon cannot see other ledgers in this kind of database")
+                    : Sighting.NONE;
+            withoutLocks = answer;
+            return answer;
+        }
+        String obstacle = known.obstacle(connection);
+        return new Sighting(obstacle.isEmpty() && look.findsOther(known), obstacle);
+    }
+
+    @Override
+    public void close() {
+        claims.close();
     }
 }

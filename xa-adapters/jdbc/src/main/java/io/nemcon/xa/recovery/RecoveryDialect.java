@@ -1,7 +1,6 @@
 package io.nemcon.xa.recovery;
 
 import io.nemcon.agent.RecoverableResource;
-import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -63,14 +62,8 @@ public interface RecoveryDialect {
         return null;
     }
 
-    /** Describes a sign that the agent of another embedded ledger has left; empty if there is none. Changes nothing. */
-    default String findOtherLedger(Connection connection, GroupId own) throws SQLException {
-        return "";
+    /** Returns null if the database has no session locks that other sessions can see. */
+    default @Nullable LedgerLocks ledgerLocks() {
+        return null;
     }
-
-    /** Shows this embedded ledger to others, at least while the connection is open, and describes another one that does so. */
-    String showLedger(Connection connection, GroupId own) throws SQLException;
-
-    /** Says what has kept {@link #showLedger} from leaving a sign; empty if nothing has. */
-    String whyLedgersMissEachOther();
 }

@@ -171,25 +171,9 @@ public interface UndoLog {
      */
     String describeDamage(Connection connection) throws SQLException;
 
-    /**
-     * Describes any evidence that another coordinator's ledger uses this database; see {@link
-     * io.nemcon.agent.RecoverableResource#signOfOtherLedger}. The caller checks the decision table.
-     *
-     * @param behindPooler the result of {@link #setUpConnection}
-     */
-    default String evidenceOfOtherLedger(Connection connection, boolean behindPooler, GroupId ownLedger)
-            throws SQLException {
-        return "";
-    }
-
     /** Describes each safeguard that the installation lacks, because an earlier release has made it. */
     default List<String> missingSafeguards(Connection connection) throws SQLException {
         return List.of();
-    }
-
-    /** See {@link io.nemcon.agent.RecoverableResource#whyLedgersMissEachOther}. */
-    default String whyLedgersMissEachOther() {
-        return "";
     }
 
     /** Returns the SQL with which an operator commits a prepared branch, or an empty string if there is none. */

@@ -353,18 +353,6 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     }
 
     @Override
-    public String signOfOtherLedger(GroupId ownLedger) throws ResourceUnreachableException {
-        String evidence = withConnection(
-                open -> undoLog.evidenceOfOtherLedger(open, serverIncarnationBehindPooler != null, ownLedger));
-        return evidence.isEmpty() && decisions != null ? decisions.signOfOtherLedger(ownLedger) : evidence;
-    }
-
-    @Override
-    public String whyLedgersMissEachOther() {
-        return undoLog.whyLedgersMissEachOther();
-    }
-
-    @Override
     public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
         return withConnection(open -> {
             for (BranchId branch : branches) {

@@ -9,8 +9,6 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Branch;
-import io.nemcon.client.risk.Risk;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
@@ -34,7 +32,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,7 +53,7 @@ class EmbeddedLedgersIT {
         ConformanceDatabase database = combination.newDatabase(folder);
         database.reset();
         if (combination.product() == Product.POSTGRES) {
-            TestPostgres.executeAsSuperuser(database.url(), "drop schema if exists nemcon_ledger, nemcon_tx cascade");
+            TestPostgres.executeAsSuperuser(database.url(), "drop schema if exists nemcon_tx cascade");
         }
         try (Connection connection = database.connect()) {
             ContractCase.createAccounts(connection);
@@ -89,80 +86,17 @@ class EmbeddedLedgersIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(DERBY|FIREBIRD).*")
-    void secondLedgerOnSameDatabaseIsWarnedAtStartUpButRestartedLedgerIsNot(DatabaseAndMode combination)
-            throws Exception {
+    @EnumSource(names = {"POSTGRES_TWO_PHASE", "MYSQL_TWO_PHASE"})
+    void secondInstanceWithSeveralDatabasesIsWarnedAtStartUp(DatabaseAndMode combination) throws Exception {
         createDatabase(combination);
-        try (ContractApplication first = fixture.open()) {
-            assertThat(warningAtStartUp(first)).isNull();
-            if (combination.mode() == Mode.LOCAL) {
-                first.transfer(1);
-            }
-        }
-        ContractApplication restarted = fixture.open();
-        assertThat(warningAtStartUp(restarted)).isNull();
+        assertThat(warningAtStartUp(fixture.open())).isNull();
 
         try (ContractApplication second = openWithNewLedger("second")) {
             assertThat(warningAtStartUp(second)).contains("another ledger", "half committed", "nemcon.group");
             assertThat(second.agent().vitals()).allMatch(vitals -> vitals.isHealthy());
+            second.transfer(1);
         }
-    }
-
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "(DERBY|FIREBIRD).*")
-    void newLedgerIsWarnedThatStoppedLedgerUsedSameDatabase(DatabaseAndMode combination) throws Exception {
-        createDatabase(combination);
-        try (ContractApplication first = fixture.open()) {
-            assertThat(warningAtStartUp(first)).isNull();
-            first.transfer(1);
-        }
-
-        try (ContractApplication second = openWithNewLedger("second")) {
-            assertThat(warningAtStartUp(second)).containsPattern("ledger \\p{XDigit}{16}");
-        }
-    }
-
-    @Test
-    void postgresUserWithoutCreatePrivilegeIsWarnedOfOtherConnectedLedger() throws Exception {
-        createDatabase(DatabaseAndMode.POSTGRES_TWO_PHASE);
-        String database = TestPostgres.selectValue(fixture.database().url(), "select current_database()");
-        String privilege = " create on database " + database;
-        TestPostgres.execute(fixture.database().url(), "revoke" + privilege + " from current_user");
-        try {
-            assertThat(warningAtStartUp(fixture.open())).isNull();
-
-            try (ContractApplication second = openWithNewLedger("second")) {
-                assertThat(warningAtStartUp(second)).contains("another embedded ledger is connected");
-            }
-            assertThat(TestPostgres.selectValue(fixture.database().url(), "select to_regnamespace('nemcon_ledger')"))
-                    .isNull();
-        } finally {
-            TestPostgres.execute(fixture.database().url(), "grant" + privilege + " to current_user");
-        }
-    }
-
-    @Test
-    void postgresUserWhoCanLeaveNoSignIsToldThatOtherLedgersAreNotChecked() throws Exception {
-        createDatabase(DatabaseAndMode.POSTGRES_TWO_PHASE);
-        String url = fixture.database().url();
-        String create = " create on database " + TestPostgres.selectValue(url, "select current_database()");
-        String lock = " execute on function pg_try_advisory_lock_shared(int4, int4)";
-        TestPostgres.execute(url, "revoke" + create + " from current_user");
-        TestPostgres.executeAsSuperuser(url, "revoke" + lock + " from public");
-        try {
-            ContractApplication application = fixture.open();
-
-            assertThat(warningAtStartUp(application)).isNull();
-            assertThat(application.nemcon().risks().list())
-                    .filteredOn(risk -> risk.kind() == RiskKind.SHARED_EMBEDDED_LEDGER)
-                    .filteredOn(Risk::subject, ORDERS)
-                    .singleElement()
-                    .satisfies(risk -> assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED))
-                    .satisfies(risk -> assertThat(risk.detail()).contains("grant it CREATE"));
-        } finally {
-            TestPostgres.executeAsSuperuser(url, "grant" + lock + " to public");
-            TestPostgres.execute(url, "grant" + create + " to current_user");
-        }
+        fixture.assertTransferred(1, 1);
     }
 
     @ParameterizedTest

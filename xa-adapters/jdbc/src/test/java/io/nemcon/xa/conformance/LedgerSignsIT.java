@@ -1,6 +1,7 @@
 package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.ParticipantAgent;
@@ -9,22 +10,22 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.Risk.Status;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.spi.Mode;
-import io.nemcon.xa.undo.Undo;
+import io.nemcon.xa.testkit.TestPostgres;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** With the policy {@code warn}, embedded ledgers find each other without any commit, or say that they cannot. */
+/** The locks of an embedded ledger are refused while another instance is connected with a ledger of its own. */
 class LedgerSignsIT {
 
     @TempDir
@@ -39,6 +40,7 @@ class LedgerSignsIT {
         try (Connection connection = database.connect()) {
             ContractCase.createAccounts(connection);
         }
+        database.installModeSchema();
         login = combination.createLogin(database);
     }
 
@@ -50,88 +52,134 @@ class LedgerSignsIT {
         }
     }
 
-    private Nemcon open(String ledger) {
-        return Nemcon.open(NemconConfig.embedded(folder.resolve(ledger)));
+    /** An application with one database, whose agent has run its first round. */
+    private final class Instance implements AutoCloseable {
+
+        private final Nemcon nemcon;
+        private final NemconDataSource orders;
+
+        Instance(String application, String ledger) throws SQLException {
+            nemcon = Nemcon.open(NemconConfig.embedded(folder.resolve(ledger)).name(application));
+            orders = login.configure(NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2))
+                    .build();
+            await().atMost(Duration.ofMinutes(1)).until(() -> ParticipantAgent.of(nemcon).vitals().stream()
+                    .allMatch(vitals -> vitals.work().rounds() > 0));
+        }
+
+        void withdraw(boolean locked) throws Exception {
+            nemcon.userTransaction().begin();
+            try {
+                if (locked) {
+                    nemcon.userTransaction().lock("account:1");
+                }
+                PlainSql.execute(orders, "update account set balance = balance - 1 where id = 1");
+            } catch (RiskRefusedException refused) {
+                nemcon.userTransaction().rollback();
+                throw refused;
+            }
+            nemcon.userTransaction().commit();
+        }
+
+        long balance() throws SQLException {
+            return PlainSql.number(orders, "select balance from account where id = 1");
+        }
+
+        List<Status> listed() {
+            return nemcon.risks().list().stream()
+                    .filter(risk -> risk.kind() == RiskKind.SHARED_EMBEDDED_LEDGER)
+                    .map(Risk::status)
+                    .toList();
+        }
+
+        @Override
+        public void close() {
+            orders.close();
+            nemcon.close();
+        }
     }
 
-    private NemconDataSource orders(Nemcon nemcon) throws SQLException {
-        return login.configure(NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2))
-                .build();
-    }
-
-    private static void read(Nemcon nemcon, NemconDataSource orders) throws Exception {
-        nemcon.userTransaction().begin();
-        PlainSql.number(orders, "select count(*) from account");
-        nemcon.userTransaction().rollback();
-    }
-
-    private static List<Risk> listedAfterTheFirstCheck(Nemcon nemcon) {
-        await().atMost(Duration.ofMinutes(1)).until(() -> ParticipantAgent.of(nemcon).vitals().stream()
-                .allMatch(vitals -> vitals.work().rounds() > 0));
-        return nemcon.risks().list().stream()
-                .filter(risk -> risk.kind() == RiskKind.SHARED_EMBEDDED_LEDGER)
-                .toList();
+    private static void assertRefused(ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOfSatisfying(RiskRefusedException.class, refused -> assertThat(
+                        refused.risk().key())
+                .isEqualTo("shared-embedded-ledger:orders"));
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MARIADB_LOCAL", "MYSQL_LOCAL", "H2_LOCAL"})
-    void aSecondLedgerIsFoundAndTheFirstAloneHasNoRisk(DatabaseAndMode combination) throws Exception {
+    @EnumSource(names = {"POSTGRES_TWO_PHASE", "POSTGRES_LOCAL", "MARIADB_TWO_PHASE", "MYSQL_LOCAL"})
+    void secondInstanceGetsNoLockUntilTheFirstHasEnded(DatabaseAndMode combination) throws Exception {
         createDatabase(combination);
-        try (Nemcon first = open("first");
-                NemconDataSource orders = orders(first)) {
-            read(first, orders);
-            assertThat(listedAfterTheFirstCheck(first)).isEmpty();
+        Instance first = new Instance("shop", "first");
+        long before = first.balance();
+        first.withdraw(true);
+        try (Instance second = new Instance("shop", "second")) {
+            try (first) {
+                second.withdraw(false);
+                assertThat(second.listed()).isEmpty();
 
-            try (Nemcon second = open("second");
-                    NemconDataSource sameOrders = orders(second)) {
-                read(second, sameOrders);
-
-                await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> assertThat(listedAfterTheFirstCheck(second))
-                        .extracting(Risk::status)
-                        .containsExactly(Status.OPEN));
+                assertRefused(() -> second.withdraw(true));
+                assertRefused(() -> second.nemcon.locks().lock("report").tryLock());
+                assertRefused(() -> second.nemcon.locks().election("leader").stand(""));
+                first.withdraw(true);
             }
+
+            await().ignoreException(RiskRefusedException.class).untilAsserted(() -> second.withdraw(true));
+            assertThat(second.listed()).isEmpty();
+            assertThat(second.balance()).isEqualTo(before - 4);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DERBY_LOCAL", "DERBY_TWO_PHASE", "FIREBIRD_TWO_PHASE"})
-    void aDatabaseWithoutAnAdapterIsNotChecked(DatabaseAndMode combination) throws Exception {
+    @EnumSource(names = {"POSTGRES_TWO_PHASE", "MYSQL_TWO_PHASE"})
+    void instanceThatHasTakenNoLockYetIsFoundToo(DatabaseAndMode combination) throws Exception {
         createDatabase(combination);
-        try (Nemcon nemcon = open("first");
-                NemconDataSource orders = orders(nemcon)) {
-            read(nemcon, orders);
-
-            assertThat(listedAfterTheFirstCheck(nemcon))
-                    .extracting(Risk::status)
-                    .containsExactly(Status.NOT_CHECKED);
+        try (Instance first = new Instance("shop", "first");
+                Instance second = new Instance("shop", "second")) {
+            assertRefused(() -> second.withdraw(true));
+            assertRefused(() -> first.withdraw(true));
+            assertThat(ParticipantAgent.of(second.nemcon).warnings()).isEmpty();
         }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"LOCAL", "UNDO"})
-    void aUserOfH2WhoMayNotCreateTheConstantIsNotChecked(Mode mode) throws Exception {
-        String url = "jdbc:h2:" + folder.resolve("orders");
-        try (Connection admin = DriverManager.getConnection(url, "sa", "")) {
-            ContractCase.createAccounts(admin);
-            ContractCase.execute(admin, "create user clerk password 'secret'");
-            ContractCase.execute(admin, "grant all on account to clerk");
-            if (mode == Mode.UNDO) {
-                Undo.in(url, "sa", "").grantTo("clerk").installAll();
-            }
-            try (Nemcon nemcon = open("first");
-                    NemconDataSource orders = NemconDataSource.builder(nemcon, "orders")
-                            .url(url)
-                            .user("clerk")
-                            .password("secret")
-                            .mode(mode)
-                            .examine(false)
-                            .build()) {
-                read(nemcon, orders);
+    @EnumSource(names = {"POSTGRES_TWO_PHASE", "MYSQL_TWO_PHASE"})
+    void applicationsWithDifferentNamesBothTakeLocks(DatabaseAndMode combination) throws Exception {
+        createDatabase(combination);
+        try (Instance shop = new Instance("shop", "first");
+                Instance payroll = new Instance("payroll", "second")) {
+            long before = shop.balance();
+            shop.withdraw(true);
+            payroll.withdraw(true);
 
-                assertThat(listedAfterTheFirstCheck(nemcon))
-                        .extracting(Risk::status)
-                        .containsExactly(Status.NOT_CHECKED);
-            }
+            assertThat(shop.balance()).isEqualTo(before - 2);
+            assertThat(payroll.listed()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "FIREBIRD_TWO_PHASE")
+    void serverWithoutSuchSignsIsNotCheckedFromTheFirstLockOn(DatabaseAndMode combination) throws Exception {
+        createDatabase(combination);
+        try (Instance only = new Instance("shop", "first")) {
+            assertThat(only.listed()).isEmpty();
+
+            only.withdraw(true);
+
+            assertThat(only.listed()).containsExactly(Status.NOT_CHECKED);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "POSTGRES_TWO_PHASE")
+    void userWhoMayNotTakeAdvisoryLocksIsNotChecked(DatabaseAndMode combination) throws Exception {
+        createDatabase(combination);
+        String privilege = " execute on function pg_try_advisory_lock_shared(int4, int4)";
+        TestPostgres.executeAsSuperuser(database.url(), "revoke" + privilege + " from public");
+        try (Instance only = new Instance("shop", "first")) {
+            only.withdraw(true);
+
+            assertThat(only.listed()).containsExactly(Status.NOT_CHECKED);
+        } finally {
+            TestPostgres.executeAsSuperuser(database.url(), "grant" + privilege + " to public");
         }
     }
 }

@@ -20,13 +20,13 @@ class ClientHealthTest {
     private Path folder;
 
     @Test
-    void anotherLedgerOnTheSameDatabaseIsAWarningThatLeavesTheApplicationUp() throws SQLException {
+    void applicationThatIsRedeployedWithANewLedgerIsUpWithoutWarnings() throws SQLException {
         assertThat(detailsWithLedger("first")).doesNotContainKey("warnings");
 
         Map<String, Object> details = detailsWithLedger("second");
 
         assertThat(details).containsEntry("resources", Map.of("orders", "ok"));
-        assertThat(String.valueOf(details.get("warnings"))).contains("orders=another ledger", "nemcon.group");
+        assertThat(details).doesNotContainKey("warnings");
     }
 
     private Map<String, Object> detailsWithLedger(String ledger) throws SQLException {
