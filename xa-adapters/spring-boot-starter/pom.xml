@@ -44,10 +44,6 @@
     <spring-integration.version>6.5.10</spring-integration.version>
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
-    <spring-kafka.version>3.3.16</spring-kafka.version>
-    <!-- The client that this Spring Kafka was made for. -->
-    <kafka.version>3.9.2</kafka.version>
-    <spring-amqp.version>3.2.12</spring-amqp.version>
     <derby.version>10.16.1.1</derby.version>
   </properties>
 
@@ -90,12 +86,6 @@
     </dependency>
     <dependency><groupId>org.mybatis</groupId><artifactId>mybatis</artifactId><version>${mybatis.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.mybatis</groupId><artifactId>mybatis-spring</artifactId><version>${mybatis-spring.version}</version><optional>true</optional></dependency>
-    <dependency>
-      <groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.version}</version><optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><version>${spring-amqp.version}</version><optional>true</optional>
-    </dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-webflux</artifactId><version>${spring.version}</version><optional>true</optional></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><optional>true</optional></dependency>
     <dependency>

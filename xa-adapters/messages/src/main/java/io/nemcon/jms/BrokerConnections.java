@@ -3,7 +3,6 @@ package io.nemcon.jms;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;

@@ -1,7 +1,5 @@
 package io.nemcon.jms;
 
-import io.nemcon.jms.internal.EnlistingMetaData;
-import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
@@ -49,14 +47,6 @@ final class ConnectionHandle extends JmsPoolConnection {
     public @Nullable String getClientID() throws JMSException {
         checkClosed();
         return clientId() == null ? super.getClientID() : clientId();
-    }
-
-    @Override
-    public ConnectionMetaData getMetaData() throws JMSException {
-        ConnectionMetaData ofBroker = super.getMetaData();
-        return (ConnectionMetaData) Proxies.of(
-                new Class<?>[] {EnlistingMetaData.class},
-                (self, method, arguments) -> Proxies.call(ofBroker, method, arguments));
     }
 
     @Override

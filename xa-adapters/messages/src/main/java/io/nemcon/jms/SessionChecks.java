@@ -2,9 +2,9 @@ package io.nemcon.jms;
 
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.jms.internal.MessageRisks;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Queue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.Topic;
 import java.util.Set;
@@ -26,9 +26,9 @@ final class SessionChecks {
     /** The package of ActiveMQ Classic's messages. Its redelivery delay is a state of the consumer. */
     private static final String CLASSIC = "org.apache.activemq.command.";
 
-    private static final String KEEP_CONSUMER = "To keep the consumer, give its listener container the factory of"
-            + " forListeners() and the cache level CACHE_CONSUMER. With Camel on Spring Boot that takes the property"
-            + " camel.component.jms.cache-level-name";
+    private static final String KEEP_CONSUMER =
+            "Give its listener container the factory of forListeners() and the cache"
+                    + " level CACHE_CONSUMER, for Camel with the property camel.component.jms.cache-level-name";
 
     private final String resource;
     private final MessageRisks risks;
@@ -47,6 +47,9 @@ final class SessionChecks {
     void beforeCreating(String method, Object destination) throws JMSException {
         if (destination instanceof Topic && !(destination instanceof TemporaryTopic) && !method.contains("Durable")) {
             checkConsumer(destination, "its subscription is not durable");
+        } else if (destination instanceof Queue) {
+            // A group shows only after the receipt, and repeated attempts would make a dead letter of its message.
+            risks.checkAgain(RiskKind.CONSUMER_PER_TRANSACTION, subjectOf(destination));
         }
     }
 

@@ -12,8 +12,6 @@ import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
-import io.nemcon.jms.internal.EnlistingMetaData;
-import jakarta.jms.Connection;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
@@ -102,6 +100,24 @@ class RefusedMessagesTest {
     }
 
     @Test
+    void aMessageOfAGroupIsRefusedOnceAndThenStaysInItsQueue() throws Exception {
+        try (JMSContext context = jobs.createContext()) {
+            context.createProducer().setProperty("JMSXGroupID", "anna").send(context.createQueue("grouped"), "first");
+        }
+
+        for (int attempt = 0; attempt < 12; attempt++) { // Artemis gives a message up after ten.
+            tx.begin();
+            try (JMSContext context = jobs.createContext()) {
+                assertRefusedAndRolledBack(
+                        RiskKind.CONSUMER_PER_TRANSACTION, () -> context.createConsumer(context.createQueue("grouped"))
+                                .receive(30_000));
+            }
+        }
+
+        assertThat(Messages.receive(jobs, "grouped")).isEqualTo("first");
+    }
+
+    @Test
     @SuppressWarnings("try") // the scope only has to be closed
     void aThreadWhoseWritesAreRefusedSendsNoMessageWithOrWithoutATransaction() throws Exception {
         WriteChecks writes = RiskRegistry.of(nemcon.risks()).writes();
@@ -132,13 +148,5 @@ class RefusedMessagesTest {
         assertThat(Stream.generate(() -> Messages.receive(jobs, "fine")).limit(3))
                 .containsExactlyInAnyOrder("inside", "beside", "after");
         assertThat(nemcon.risks().list()).isEmpty();
-    }
-
-    @Test
-    void theMetadataOfAConnectionShowsThatItTakesPart() throws Exception {
-        try (Connection connection = jobs.createConnection()) {
-            assertThat(connection.getMetaData()).isInstanceOf(EnlistingMetaData.class);
-            assertThat(connection.getMetaData().getJMSProviderName()).isEqualTo("ActiveMQ");
-        }
     }
 }

@@ -14,21 +14,6 @@ public final class WriteChecks {
         void beforeWrite(String resource) throws SQLException;
     }
 
-    /** Looks at the calling thread's transaction, which this process has begun, before a write in it. */
-    public interface InTransaction {
-        /** @throws SQLException if it has found a risk that is refused */
-        void beforeWrite() throws SQLException;
-    }
-
-    /** Is told, on the writing thread, what has become of a statement that may change rows. It must not throw. */
-    public interface Results {
-        /** The statement has run, and may have changed a row. Its text is empty if it is not known. */
-        void onWritten(String resource, String sql, boolean autoCommit);
-
-        /** A statement in auto-commit mode has failed. */
-        void onAutoCommitFailed(String resource, SQLException failure);
-    }
-
     /** Ends what {@link #suspect} began. The same thread closes it. */
     public interface Scope extends AutoCloseable {
         @Override
@@ -43,8 +28,6 @@ public final class WriteChecks {
     private final ThreadLocal<@Nullable Suspicion> suspicion = new ThreadLocal<>();
 
     private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
-    private final List<InTransaction> checksInTransaction = new CopyOnWriteArrayList<>();
-    private final List<Results> results = new CopyOnWriteArrayList<>();
 
     WriteChecks(RiskRegistry risks) {
         this.risks = risks;
@@ -68,36 +51,9 @@ public final class WriteChecks {
         checks.add(check);
     }
 
-    /** Adds a check of writes in transactions that this process has begun. */
-    public void addInTransaction(InTransaction check) {
-        checksInTransaction.add(check);
-    }
-
-    /** Adds a listener for the results of writes. */
-    public void addResults(Results listener) {
-        results.add(listener);
-    }
-
-    /** Called after a write, with what the driver has returned. An update count of zero is no write. */
-    public void afterWrite(String resource, String sql, boolean autoCommit, @Nullable Object result) {
-        if (!(result instanceof Number rows && rows.longValue() == 0)) {
-            for (Results listener : results) {
-                listener.onWritten(resource, sql, autoCommit);
-            }
-        }
-    }
-
-    /** Called after a write in auto-commit mode has failed. */
-    public void afterFailedAutoCommit(String resource, SQLException failure) {
-        results.forEach(listener -> listener.onAutoCommitFailed(resource, failure));
-    }
-
     /** Called before a write in a transaction that this process has begun. Cheap. */
     public void beforeWriteInOwnTransaction() throws SQLException {
         checkSuspicion();
-        for (InTransaction check : checksInTransaction) {
-            check.beforeWrite();
-        }
     }
 
     private void checkSuspicion() throws SQLException {

@@ -2,7 +2,6 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
-import io.nemcon.client.internal.HandedTask;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
@@ -106,7 +105,6 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 new ServiceIdentity(config.name(), sessions),
                 inMemory,
                 risks);
-        HandedTask.addWriteChecks(risks, threadTransactions::current);
         risks.writes().add(new ForeignTransactions(risks));
         risks.writes().add(new UnguardedWrites(threadLocks, risks));
         this.joinedTransactions = new JoinedTransactions(environment);

@@ -4,20 +4,14 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.spring.boot.NemconProperties.OwnManagers;
-import io.nemcon.spring.boot.code.ApplicationPackages;
-import io.nemcon.spring.boot.code.CodeRisks;
 import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
-import io.nemcon.spring.boot.risk.CheckedExceptions;
-import io.nemcon.spring.boot.risk.FailedJobs;
-import io.nemcon.spring.boot.risk.FailedRequests;
-import io.nemcon.spring.boot.risk.IndependentWrites;
-import io.nemcon.spring.boot.risk.KafkaProducers;
-import io.nemcon.spring.boot.risk.PartialCommits;
-import io.nemcon.spring.boot.risk.RabbitTemplates;
-import io.nemcon.spring.boot.risk.TransactionalMethods;
+import io.nemcon.spring.boot.risk.UnfinishedTransactions;
+import io.nemcon.spring.boot.risk.WatchedAsyncMethods;
+import io.nemcon.spring.boot.risk.WatchedJobs;
+import io.nemcon.spring.boot.risk.WatchedRequests;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
@@ -148,45 +142,18 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    TransactionalMethods nemconTransactionalMethods(Nemcon nemcon, TransactionLockPostProcessor locks) {
-        return new TransactionalMethods(nemcon, locks::hasLockedMethods);
+    UnfinishedTransactions nemconUnfinishedTransactions(Nemcon nemcon) {
+        return new UnfinishedTransactions(nemcon);
     }
 
     @Bean
-    static CheckedExceptions nemconCheckedExceptions(
-            ObjectProvider<TransactionalMethods> methods,
-            ObjectProvider<PartialCommits> parts,
-            ConfigurableListableBeanFactory beans) {
-        return new CheckedExceptions(methods, parts, beans);
+    WatchedJobs nemconWatchedJobs(Nemcon nemcon, UnfinishedTransactions unfinished, BeanFactory beans) {
+        return new WatchedJobs(nemcon, unfinished, beans);
     }
 
     @Bean
-    static ApplicationPackages nemconApplicationPackages(ConfigurableListableBeanFactory beans) {
-        return ApplicationPackages.of(beans);
-    }
-
-    @Bean
-    IndependentWrites nemconIndependentWrites(Nemcon nemcon, ApplicationPackages application) {
-        return new IndependentWrites(nemcon, application);
-    }
-
-    @Bean
-    PartialCommits nemconPartialCommits(Nemcon nemcon, ApplicationPackages application, IndependentWrites independent) {
-        return new PartialCommits(nemcon, application, independent);
-    }
-
-    @Bean
-    FailedJobs nemconFailedJobs(Nemcon nemcon, PartialCommits commits, BeanFactory beans) {
-        return new FailedJobs(nemcon, commits, beans);
-    }
-
-    @Bean
-    CodeRisks nemconCodeRisks(
-            Nemcon nemcon,
-            ApplicationPackages application,
-            ConfigurableListableBeanFactory beans,
-            OwnDataSources dataSources) {
-        return new CodeRisks(nemcon, application, beans, dataSources::isKnown);
+    static WatchedAsyncMethods nemconWatchedAsyncMethods(BeanFactory beans) {
+        return new WatchedAsyncMethods(beans);
     }
 
     @Bean
@@ -195,7 +162,7 @@ public class NemconAutoConfiguration {
     }
 
     @Bean(name = DATABASES)
-    @DependsOn({"nemconConfigurationRisks", "nemconTransactionalMethods", "nemconAbandonedLedgers"})
+    @DependsOn({"nemconConfigurationRisks", "nemconAbandonedLedgers"})
     ConfiguredDatabases nemconDatabases(
             Nemcon nemcon,
             Environment environment,
@@ -334,28 +301,11 @@ public class NemconAutoConfiguration {
 
         /** Comes last, because the filters before it keep sessions and the like. */
         @Bean
-        FilterRegistrationBean<FailedRequests> nemconFailedRequests(PartialCommits commits) {
-            FilterRegistrationBean<FailedRequests> filter = new FilterRegistrationBean<>(new FailedRequests(commits));
+        FilterRegistrationBean<WatchedRequests> nemconWatchedRequests(UnfinishedTransactions unfinished) {
+            FilterRegistrationBean<WatchedRequests> filter =
+                    new FilterRegistrationBean<>(new WatchedRequests(unfinished));
             filter.setOrder(Ordered.LOWEST_PRECEDENCE);
             return filter;
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.kafka.core.KafkaTemplate")
-    static class Kafka {
-        @Bean
-        static KafkaProducers nemconKafkaProducers(ConfigurableListableBeanFactory beans) {
-            return new KafkaProducers(beans);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.amqp.rabbit.core.RabbitTemplate")
-    static class Rabbit {
-        @Bean
-        static RabbitTemplates nemconRabbitTemplates(ConfigurableListableBeanFactory beans) {
-            return new RabbitTemplates(beans);
         }
     }
 

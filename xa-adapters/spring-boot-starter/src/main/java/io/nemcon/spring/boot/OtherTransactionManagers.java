@@ -4,7 +4,6 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -18,17 +17,9 @@ import org.springframework.transaction.support.ResourceTransactionManager;
  */
 record OtherTransactionManagers(ListableBeanFactory beans) implements SmartInitializingSingleton {
 
-    /** The risks whose checks have to be told when a transactional method begins. */
-    private static final List<RiskKind> NEED_NEMCONS_MANAGER = List.of(
-            RiskKind.SELF_INVOCATION,
-            RiskKind.LOCK_RELEASED_EARLY,
-            RiskKind.INDEPENDENT_WRITE,
-            RiskKind.PARTIAL_COMMIT);
-
     @Override
     public void afterSingletonsInstantiated() {
         List<String> all = List.of(beans.getBeanNamesForType(TransactionManager.class));
-        all.forEach(this::listSkippedChecks);
         boolean anyIsNemcons = all.stream()
                 .map(beans::getBean)
                 .anyMatch(manager -> manager instanceof JtaTransactionManager || JoiningManagers.hasJoined(manager));
@@ -47,18 +38,6 @@ record OtherTransactionManagers(ListableBeanFactory beans) implements SmartIniti
                             "the application declares transaction managers of its own, " + others
                                     + ": @Transactional methods that use"
                                     + " them don't commit several databases together");
-        }
-    }
-
-    private void listSkippedChecks(String name) {
-        if (beans.getBean(name) instanceof JtaTransactionManager manager
-                && !(manager instanceof SpringTransactionManager nemcons && nemcons.checksMethods())) {
-            RiskRegistry risks = RiskRegistry.of(beans.getBean(Nemcon.class).risks());
-            NEED_NEMCONS_MANAGER.forEach(kind -> risks.notChecked(
-                    kind,
-                    name,
-                    "The transaction manager '" + name + "' does not tell Nemcon of its methods. Remove that bean, so"
-                            + " that Nemcon's is used"));
         }
     }
 

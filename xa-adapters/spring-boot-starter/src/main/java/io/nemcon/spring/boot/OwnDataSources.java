@@ -76,11 +76,6 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
         return enlisted;
     }
 
-    /** Whether it takes part in transactions, or has been seen as a bean or behind one. */
-    boolean isKnown(DataSource source) {
-        return DataSourceEnlister.isEnlisted(source) || enlister().hasSeen(source);
-    }
-
     /** Whether {@code @Transactional} methods run in Nemcon's transactions. */
     private boolean isNemconInCharge() {
         return joinsManagers || beans.getBeanNamesForType(JtaTransactionManager.class, true, false).length > 0;

@@ -270,18 +270,10 @@ class StartupRisksTest {
     }
 
     @Test
-    void theChecksThatNeedNemconsManagerAreListedForAnotherJtaManager() {
-        application
-                .withUserConfiguration(OwnJtaManager.class)
-                .withPropertyValues("nemcon.risks=refuse")
-                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
-                        .allMatch(risk -> risk.status() == Risk.Status.NOT_CHECKED)
-                        .extracting(Risk::key)
-                        .containsExactly(
-                                "self-invocation:jta",
-                                "lock-released-early:jta",
-                                "independent-write:jta",
-                                "partial-commit:jta"));
+    void anotherJtaManagerForNemconsTransactionsIsNoRisk() {
+        application.withUserConfiguration(OwnJtaManager.class).run(context -> assertThat(
+                        context.getBean(Nemcon.class).risks().list())
+                .isEmpty());
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.nemcon.spring.boot.Recoverables;
 import io.nemcon.spring.boot.ResourceNames;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -66,22 +65,7 @@ public class JmsTransactionsAutoConfiguration {
     }
 
     @Bean
-    static LateListeners nemconLateListeners(ListenerContainers containers) {
-        return new LateListeners(containers);
-    }
-
-    @Bean
     static OwnConnectionFactories nemconOwnConnectionFactories(BeanFactory beans) {
         return new OwnConnectionFactories(beans);
-    }
-
-    @Bean
-    static WatchedTemplates nemconWatchedTemplates(ConfigurableListableBeanFactory beans) {
-        return new WatchedTemplates(beans);
-    }
-
-    @Bean
-    static UnwatchedFactories nemconUnwatchedFactories(ConfigurableListableBeanFactory beans) {
-        return new UnwatchedFactories(beans);
     }
 }

@@ -5,21 +5,14 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_CONSUMER;
 import static org.springframework.jms.listener.DefaultMessageListenerContainer.CACHE_SESSION;
 
-import io.nemcon.client.Nemcon;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Topic;
 import java.lang.reflect.Method;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -32,8 +25,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.config.SimpleJmsListenerEndpoint;
-import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
@@ -65,11 +58,6 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     /** The names of the container beans being initialized whose low cache level is the application's own choice. */
     private final Set<String> uncachedBeans = ConcurrentHashMap.newKeySet();
 
-    /** The containers of the registries that have been checked. */
-    private final Set<AbstractMessageListenerContainer> checked =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-    private volatile Collection<JmsListenerEndpointRegistry> registries = List.of();
     private volatile boolean running;
 
     ListenerContainers(ListableBeanFactory beans, Environment environment) {
@@ -123,56 +111,18 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
         return factory.createListenerContainer(endpoint);
     }
 
-    /** Adapts the containers of factories that are no beans, and checks all containers, before they start. */
+    /** Adapts the containers of factories that are no beans, before they start. */
     @Override
     public void start() {
-        registries = beans.getBeansOfType(JmsListenerEndpointRegistry.class).values();
-        checked.clear();
-        checkRegisteredContainers();
-        beans.getBeansOfType(AbstractMessageListenerContainer.class, false, false)
-                .forEach(this::check);
-        running = true;
-    }
-
-    /** Checks a bean that was created after the start if it is a container, and the containers of its methods. */
-    void checkLateContainers(Object bean, String name) {
-        if (running) {
-            checkRegisteredContainers();
-            if (bean instanceof AbstractMessageListenerContainer container) {
-                check(name, container);
-            }
-        }
-    }
-
-    private void checkRegisteredContainers() {
-        for (JmsListenerEndpointRegistry registry : registries) {
-            for (String id : registry.getListenerContainerIds()) {
-                if (registry.getListenerContainer(id) instanceof AbstractMessageListenerContainer container
-                        && checked.add(container)) {
-                    if (container instanceof DefaultMessageListenerContainer polling && !polling.isRunning()) {
-                        adapt(polling, false);
-                    }
-                    try {
-                        check(id, container);
-                    } catch (RiskRefusedException refused) {
-                        container.stop(); // After the start, the registry starts a container at once.
-                        throw refused;
-                    }
+        for (JmsListenerEndpointRegistry registry :
+                beans.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
+            for (MessageListenerContainer container : registry.getListenerContainers()) {
+                if (container instanceof DefaultMessageListenerContainer polling && !polling.isRunning()) {
+                    adapt(polling, false);
                 }
             }
         }
-    }
-
-    private void check(String id, AbstractMessageListenerContainer container) {
-        ListenerRisks risks =
-                new ListenerRisks(RiskRegistry.of(beans.getBean(Nemcon.class).risks()), hasEnlistedBroker());
-        PlatformTransactionManager manager =
-                container instanceof DefaultMessageListenerContainer polling ? transactionManagerOf(polling) : null;
-        risks.check(
-                id,
-                container,
-                manager,
-                manager instanceof ListenerTransactions || (manager != null && beginsJta(manager)));
+        running = true;
     }
 
     private void adapt(DefaultMessageListenerContainer container, boolean uncached) {

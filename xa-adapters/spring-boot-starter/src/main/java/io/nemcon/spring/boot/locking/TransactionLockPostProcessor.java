@@ -45,8 +45,6 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
     /** Beans in a circular reference. Their proxy exists early, and is not passed in again. */
     private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
 
-    private volatile boolean hasLockedMethods;
-
     public TransactionLockPostProcessor(BeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
@@ -72,11 +70,6 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
         return bean;
     }
 
-    /** Whether any bean so far has a method with the annotation. */
-    public boolean hasLockedMethods() {
-        return hasLockedMethods;
-    }
-
     private void advise(Object bean) {
         if (bean instanceof ScopedObject) { // it stands for beans that have proxies of their own
             return;
@@ -93,18 +86,19 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
         if (methods.isEmpty()) {
             return;
         }
-        hasLockedMethods = true;
         Method first = methods.keySet().iterator().next();
         for (Object layer = bean; layer instanceof Advised proxy; layer = AopProxyUtils.getSingletonTarget(layer)) {
             Advisor[] advisors = proxy.getAdvisors();
             for (int index = 0; index < advisors.length; index++) {
                 if (advisors[index].getAdvice() instanceof TransactionInterceptor transactions) {
-                    methods.keySet().forEach(method -> requireTransactional(method, type, proxy, transactions));
+                    methods.keySet().forEach(method -> requireInterceptable(method, AopUtils.isCglibProxy(proxy)));
+                    methods.keySet().forEach(method -> requireTransactional(method, type, transactions));
                     proxy.addAdvice(index + 1, new LockInterceptor(type, methods, transactionFor(first)));
                     return;
                 }
             }
         }
+        methods.keySet().forEach(method -> requireInterceptable(method, true));
         throw notTransactional(first);
     }
 
@@ -132,14 +126,17 @@ public final class TransactionLockPostProcessor implements SmartInstantiationAwa
                 }));
     }
 
-    private static void requireTransactional(
-            Method method, Class<?> type, Advised proxy, TransactionInterceptor transactions) {
-        int bypassesProxy = Modifier.PRIVATE | Modifier.STATIC | (AopUtils.isCglibProxy(proxy) ? Modifier.FINAL : 0);
+    /** The proxy of an interface reaches a final method, but a subclass does not. */
+    private static void requireInterceptable(Method method, boolean bySubclass) {
+        int bypassesProxy = Modifier.PRIVATE | Modifier.STATIC | (bySubclass ? Modifier.FINAL : 0);
         if ((method.getModifiers() & bypassesProxy) != 0) {
             throw new UnsafeBeanException(
                     LockedMethod.describe(method) + " would have no effect, because a proxy can't intercept it.",
                     "Remove the modifier private, static or final from the method.");
         }
+    }
+
+    private static void requireTransactional(Method method, Class<?> type, TransactionInterceptor transactions) {
         TransactionAttributeSource attributes = transactions.getTransactionAttributeSource();
         if (attributes == null || attributes.getTransactionAttribute(method, type) == null) {
             throw notTransactional(method);

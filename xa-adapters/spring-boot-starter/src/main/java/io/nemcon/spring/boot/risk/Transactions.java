@@ -5,17 +5,9 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import org.jspecify.annotations.Nullable;
 
-/** The queries of JTA without their checked exception, which Nemcon does not throw. */
+/** A query of JTA without its checked exception, which Nemcon does not throw. */
 final class Transactions {
     private Transactions() {}
-
-    static int statusOf(Transaction transaction) {
-        try {
-            return transaction.getStatus();
-        } catch (SystemException unknown) {
-            throw new IllegalStateException("the status of " + transaction + " is not known", unknown);
-        }
-    }
 
     static @Nullable Transaction ofThread(TransactionManager manager) {
         try {

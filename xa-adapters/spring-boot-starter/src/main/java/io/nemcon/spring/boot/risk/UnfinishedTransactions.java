@@ -37,7 +37,7 @@ public final class UnfinishedTransactions {
     @SuppressWarnings("ThreadLocalUsage") // Each application context has a client of its own.
     private final ThreadLocal<@Nullable Call> ofThread = new ThreadLocal<>();
 
-    UnfinishedTransactions(Nemcon nemcon) {
+    public UnfinishedTransactions(Nemcon nemcon) {
         this.risks = RiskRegistry.of(nemcon.risks());
         this.transactions = nemcon.transactionManager();
     }
@@ -55,7 +55,7 @@ public final class UnfinishedTransactions {
         }
     }
 
-    void onEnd(Object scope) {
+    public void onEnd(Object scope) {
         for (Call call = ofThread.get(); call != null; call = call.outer()) {
             call.open().removeIf(open -> open.scope() == scope);
         }

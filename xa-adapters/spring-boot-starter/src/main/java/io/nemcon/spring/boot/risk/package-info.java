@@ -1,4 +1,4 @@
-/** Finds the risks in how an application uses Spring's {@code @Transactional}. */
+/** Rolls back the transactions that an application leaves open, and adds the checks of risks to its beans. */
 @NullMarked
 package io.nemcon.spring.boot.risk;
 

@@ -29,8 +29,6 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
 
     private final Supplier<TransactionControl> control;
     private final MethodScope scope = new MethodScope();
-    private boolean suspendedAnother;
-    private boolean watched;
 
     NestableTransaction(UserTransaction userTransaction, Supplier<TransactionControl> control) {
         super(userTransaction);
@@ -40,24 +38,6 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
     /** Spring creates one of these for each transactional method. */
     MethodScope scope() {
         return scope;
-    }
-
-    void onSuspendAnother() {
-        suspendedAnother = true;
-    }
-
-    void onWatched() {
-        watched = true;
-    }
-
-    /** Whether the checks for risks were told that this transaction has begun. */
-    boolean isWatched() {
-        return watched;
-    }
-
-    /** Whether the thread had a transaction, which waits for this one. */
-    boolean hasSuspendedAnother() {
-        return suspendedAnother;
     }
 
     @Override

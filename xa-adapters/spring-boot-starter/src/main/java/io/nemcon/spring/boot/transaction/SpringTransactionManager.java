@@ -6,9 +6,7 @@ import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.jpa.SharedConnections;
-import io.nemcon.spring.boot.risk.IndependentWrites;
-import io.nemcon.spring.boot.risk.PartialCommits;
-import io.nemcon.spring.boot.risk.TransactionalMethods;
+import io.nemcon.spring.boot.risk.UnfinishedTransactions;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
 import jakarta.transaction.NotSupportedException;
@@ -17,7 +15,6 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -42,23 +39,17 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient CommitFailures failures;
     private final transient Routers routers;
     private final transient SharedConnections connections;
-    private final transient @Nullable TransactionalMethods methods;
-    private final transient @Nullable IndependentWrites independent;
-    private final transient @Nullable PartialCommits parts;
-    private final transient ListableBeanFactory beans;
+    private final transient @Nullable UnfinishedTransactions unfinished;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
     public SpringTransactionManager(Nemcon nemcon, ListableBeanFactory beans) {
         super(nemcon);
         this.nemcon = nemcon;
-        this.beans = beans;
         this.failures = new CommitFailures(beans);
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
-        this.methods = beans.getBeanProvider(TransactionalMethods.class).getIfAvailable();
-        this.independent = beans.getBeanProvider(IndependentWrites.class).getIfAvailable();
-        this.parts = beans.getBeanProvider(PartialCommits.class).getIfAvailable();
+        this.unfinished = beans.getBeanProvider(UnfinishedTransactions.class).getIfAvailable();
         setAllowCustomIsolationLevels(true);
     }
 
@@ -78,27 +69,14 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             throws NotSupportedException, SystemException {
         super.doJtaBegin(transaction, definition);
         control().configure(new BranchSettings(definition.getIsolationLevel(), definition.isReadOnly()));
-        if (methods != null
-                && !definition.isReadOnly()
-                && transaction instanceof NestableTransaction own
-                && !own.hasSuspendedAnother()) {
-            own.onWatched();
-            methods.onOutermostBegin();
-        }
-        if (parts != null && !definition.isReadOnly()) {
-            parts.onBegin(transaction, definition);
-        }
     }
 
     /** Routers may go by the read-only mode, so they are asked when Spring has set that. */
     @Override
     protected void prepareSynchronization(DefaultTransactionStatus status, TransactionDefinition definition) {
-        if (independent != null) {
-            independent.onMethodBegins(definition);
-        }
         super.prepareSynchronization(status, definition);
-        if (parts != null && status.isNewTransaction()) {
-            parts.unfinished().onBegin(status.getTransaction(), () -> rollback(status));
+        if (unfinished != null && status.isNewTransaction()) {
+            unfinished.onBegin(status.getTransaction(), () -> rollback(status));
         }
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
@@ -109,29 +87,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         } else {
             routers.participate();
         }
-        watchLocks(status, Objects.requireNonNullElse(definition.getName(), ""));
-    }
-
-    private void watchLocks(DefaultTransactionStatus status, String method) {
-        Transaction transaction = current();
-        if (methods == null || transaction == null) {
-            return;
-        }
-        boolean isJoined = TransactionControl.of(transaction).isJoined();
-        boolean servesCall = isJoined || (nemcon.propagation().isJoined() && !status.isNewTransaction());
-        if (servesCall && isOutermost(status)) {
-            Runnable end = methods.onJoinedMethod(transaction, status, method, beans);
-            MethodScope.of(status).atEnd(succeeded -> end.run());
-        } else if (status.isNewSynchronization()) {
-            methods.onOutermostMethod(method, beans);
-        } else {
-            methods.onInnerMethod(method, isJoined);
-        }
-    }
-
-    /** False for a manager that was created without the application's beans. */
-    public final boolean checksMethods() {
-        return methods != null;
     }
 
     private static boolean isOutermost(DefaultTransactionStatus status) {
@@ -227,9 +182,6 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
             }
             throw failures.translate(rolledBack);
         }
-        if (parts != null && committed != null && status.isNewSynchronization()) {
-            parts.beforeCallbacks(committed);
-        }
     }
 
     @Override
@@ -243,35 +195,12 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         try {
             MethodScope.of(transaction).end(true);
         } finally {
-            if (methods != null && transaction instanceof NestableTransaction own && own.isWatched()) {
-                methods.onOutermostEnd();
-            }
-            if (parts != null) {
-                parts.afterCallbacks(transaction);
+            if (unfinished != null) {
+                unfinished.onEnd(transaction);
             }
             routers.afterCallbacks(transaction);
             super.doCleanupAfterCompletion(transaction);
         }
-    }
-
-    @Override
-    protected Object doSuspend(Object transaction) {
-        if (transaction instanceof NestableTransaction own) {
-            own.onSuspendAnother();
-        }
-        Object suspended = super.doSuspend(transaction);
-        if (independent != null && suspended instanceof Transaction caller) {
-            independent.onSuspend(caller);
-        }
-        return suspended;
-    }
-
-    @Override
-    protected void doResume(@Nullable Object transaction, Object suspended) {
-        if (independent != null) {
-            independent.onResume(suspended);
-        }
-        super.doResume(transaction, suspended);
     }
 
     // ---- overridden only so that the adapters may call them
@@ -289,6 +218,16 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     @Override
     protected void doBegin(Object transaction, TransactionDefinition definition) {
         super.doBegin(transaction, definition);
+    }
+
+    @Override
+    protected Object doSuspend(Object transaction) {
+        return super.doSuspend(transaction);
+    }
+
+    @Override
+    protected void doResume(@Nullable Object transaction, Object suspended) {
+        super.doResume(transaction, suspended);
     }
 
     @Override

@@ -256,6 +256,21 @@ class TransactionLockTest {
         public final void work() {}
     }
 
+    static class Private {
+        @Transactional
+        @TransactionLock("'a'")
+        @SuppressWarnings("UnusedMethod")
+        private void work() {}
+    }
+
+    @Transactional
+    static class Static {
+        @TransactionLock("'a'")
+        public static void work() {}
+
+        public void other() {}
+    }
+
     @Transactional
     static class Misspelled {
         @TransactionLock("'account:' + #acount")
@@ -278,6 +293,8 @@ class TransactionLockTest {
     void anAnnotationThatCannotWorkStopsTheStart() {
         assertRefused(application, NotTransactional.class, "no proxy runs it in a transaction");
         assertRefused(application, Final.class, "a proxy can't intercept it");
+        assertRefused(application, Private.class, "a proxy can't intercept it");
+        assertRefused(application, Static.class, "a proxy can't intercept it");
         assertRefused(application, Misspelled.class, "#acount, which is not one of its parameters");
         assertRefused(application, WithoutHashSign.class, "the bare word account");
         assertRefused(application, InvalidWaitTime.class, "invalid waitTime 'soon'");

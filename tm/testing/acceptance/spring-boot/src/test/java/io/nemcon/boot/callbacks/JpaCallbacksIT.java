@@ -1,11 +1,8 @@
 package io.nemcon.boot.callbacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.client.risk.Risk;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -99,7 +96,6 @@ class JpaCallbacksIT {
             .withBean(Notes.class)
             .withPropertyValues(
                     "nemcon.in-memory=true",
-                    "nemcon.risks=refuse",
                     "spring.jpa.hibernate.ddl-auto=create",
                     "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID());
 
@@ -119,22 +115,6 @@ class JpaCallbacksIT {
         } finally {
             TransactionSynchronizationManager.unbindResourceIfPossible(factory);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"saveWithCallback, false", "saveWithCallback, true", "saveWithListener, false", "saveWithListener, true"
-    })
-    void anEntityThatIsPersistedWithoutATransactionIsReportedAsLost(String method, boolean openInView) {
-        application.run(context -> {
-            Notes notes = context.getBean(Notes.class);
-
-            save(context, method, openInView, notes::persist);
-
-            assertThat(notes.count()).isOne();
-            assertThat(context.getBean(Nemcon.class).risks().list())
-                    .extracting(Risk::kind, Risk::subject)
-                    .containsExactly(tuple(RiskKind.PARTIAL_COMMIT, Notes.class.getName() + "." + method));
-        });
     }
 
     @ParameterizedTest

@@ -1,13 +1,9 @@
 package io.nemcon.boot.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.Risk;
-import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.jms.JmsTransactionsAutoConfiguration;
 import jakarta.jms.ConnectionFactory;
@@ -27,13 +23,10 @@ import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.connection.SingleConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
-/** What {@code nemcon.risks=refuse} stops and lets through, with ActiveMQ Classic's factories with and without XA. */
+/** A factory of ActiveMQ Classic without XA works as it does without Nemcon, and is no risk. */
 class BrokerRisksIT {
 
     private static Broker broker;
@@ -41,8 +34,7 @@ class BrokerRisksIT {
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     NemconAutoConfiguration.class, JmsTransactionsAutoConfiguration.class, bootsJmsConfiguration()))
-            .withPropertyValues(
-                    "nemcon.in-memory=true", "nemcon.risks=refuse", "spring.jms.template.receive-timeout=200ms");
+            .withPropertyValues("nemcon.in-memory=true", "spring.jms.template.receive-timeout=200ms");
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -85,51 +77,14 @@ class BrokerRisksIT {
     }
 
     @Test
-    void aTemplateWithoutXaSendsNothingInATransaction() {
+    void aTemplateWithoutXaSendsInATransaction() {
         withoutXa().run(context -> {
             JmsTemplate template = context.getBean(JmsTemplate.class);
 
-            assertThatExceptionOfType(UnexpectedRollbackException.class)
-                    .isThrownBy(() -> inTransaction(context, () -> assertThatExceptionOfType(RiskRefusedException.class)
-                            .isThrownBy(() -> template.convertAndSend("refused", "an order"))));
-
-            assertThat(template.receive("refused")).isNull();
-            assertThat(risksOf(context))
-                    .extracting(Risk::kind, Risk::subject)
-                    .containsExactly(tuple(RiskKind.BROKER_WITHOUT_XA, "jmsTemplate"));
-        });
-    }
-
-    @Test
-    void aTemplateWithoutXaSendsAsBeforeIfRisksAreOnlyReported() {
-        withoutXa().withPropertyValues("nemcon.risks=warn").run(context -> {
-            JmsTemplate template = context.getBean(JmsTemplate.class);
-
-            inTransaction(context, () -> template.convertAndSend("reported", "an order"));
+            inTransaction(context, () -> template.convertAndSend("direct", "an order"));
 
             template.setReceiveTimeout(30_000);
-            assertThat(template.receiveAndConvert("reported")).isEqualTo("an order");
-            assertThat(risksOf(context)).extracting(Risk::kind).containsExactly(RiskKind.BROKER_WITHOUT_XA);
-        });
-    }
-
-    @Test
-    void aTemplateWithoutXaMayBrowseInATransactionAndSendAfterItsCommit() {
-        withoutXa().run(context -> {
-            JmsTemplate template = context.getBean(JmsTemplate.class);
-
-            inTransaction(context, () -> {
-                template.browse("later", (session, browser) -> browser.getQueue());
-                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                    @Override
-                    public void afterCommit() {
-                        template.convertAndSend("later", "an order");
-                    }
-                });
-            });
-
-            template.setReceiveTimeout(30_000);
-            assertThat(template.receiveAndConvert("later")).isEqualTo("an order");
+            assertThat(template.receiveAndConvert("direct")).isEqualTo("an order");
             assertThat(risksOf(context)).isEmpty();
         });
     }
@@ -151,17 +106,6 @@ class BrokerRisksIT {
         });
     }
 
-    record DirectSender(ConnectionFactory connections) {}
-
-    @Test
-    void aFactoryWithoutXaThatABeanUsesDirectlyIsListedAsNotChecked() {
-        withoutXa().withBean(DirectSender.class).run(context -> assertThat(risksOf(context))
-                .extracting(Risk::key, Risk::status)
-                .containsExactly(tuple("broker-without-xa:broker", Risk.Status.NOT_CHECKED)));
-        withXa().withBean(DirectSender.class)
-                .run(context -> assertThat(risksOf(context)).isEmpty());
-    }
-
     static class Shipping {
 
         @JmsListener(destination = "shipments")
@@ -169,14 +113,9 @@ class BrokerRisksIT {
     }
 
     @Test
-    void aListenerStartsOnlyWithXaOrIfItsRiskIsAccepted() {
-        withoutXa().withBean(Shipping.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("refused risk " + RiskKind.LISTENER_OUTSIDE_TRANSACTION.id() + ":shipments"));
-        withoutXa()
-                .withBean(Shipping.class)
-                .withPropertyValues("nemcon.accepted-risks=listener-outside-transaction:shipments")
-                .run(context -> assertThat(context).hasNotFailed());
+    void aListenerStartsWithAndWithoutXa() {
+        withoutXa().withBean(Shipping.class).run(context -> assertThat(risksOf(context))
+                .isEmpty());
         withXa().withBean(Shipping.class)
                 .run(context -> assertThat(risksOf(context)).isEmpty());
     }

@@ -22,22 +22,21 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes each run of a {@code @Scheduled} method one piece of work for {@link PartialCommits}. It uses Spring's
- * observations, because a proxy would not reach private methods, and libraries look at the class of a scheduler's
- * tasks. Thread-safe.
+ * Tells {@link UnfinishedTransactions} of each run of a {@code @Scheduled} method. It uses Spring's observations,
+ * because a proxy would not reach private methods, and libraries look at the class of a scheduler's tasks. Thread-safe.
  */
-public final class FailedJobs implements SchedulingConfigurer, ApplicationListener<ApplicationStartedEvent> {
+public final class WatchedJobs implements SchedulingConfigurer, ApplicationListener<ApplicationStartedEvent> {
     private static final String OBSERVATION = "tasks.scheduled.execution";
 
     private final RiskRegistry risks;
-    private final PartialCommits commits;
+    private final UnfinishedTransactions unfinished;
     private final ObjectProvider<ObservationRegistry> registryBean;
     private final Set<ObservationRegistry> watched = Collections.newSetFromMap(new IdentityHashMap<>());
     private @Nullable ScheduledTaskRegistrar jobs;
 
-    public FailedJobs(Nemcon nemcon, PartialCommits commits, BeanFactory beans) {
+    public WatchedJobs(Nemcon nemcon, UnfinishedTransactions unfinished, BeanFactory beans) {
         this.risks = RiskRegistry.of(nemcon.risks());
-        this.commits = commits;
+        this.unfinished = unfinished;
         this.registryBean = beans.getBeanProvider(ObservationRegistry.class);
     }
 
@@ -57,10 +56,10 @@ public final class FailedJobs implements SchedulingConfigurer, ApplicationListen
         }
         if (!observesJobs(watchRegistryOf(jobs))) {
             risks.notChecked(
-                    RiskKind.PARTIAL_COMMIT,
+                    RiskKind.UNFINISHED_TRANSACTION,
                     "scheduled-methods",
-                    "The runs of @Scheduled methods are not watched, because the observation " + OBSERVATION
-                            + " is turned off; see management.observations.enable");
+                    "A transaction that a @Scheduled method leaves open is not rolled back, because the observation "
+                            + OBSERVATION + " is turned off; see management.observations.enable");
         }
     }
 
@@ -84,12 +83,13 @@ public final class FailedJobs implements SchedulingConfigurer, ApplicationListen
 
     private void watch(ObservationRegistry registry) {
         if (watched.add(registry)) {
-            registry.observationConfig().observationHandler(new Runs(commits));
+            registry.observationConfig().observationHandler(new Runs(unfinished));
         }
     }
 
     /** A reactive method can end on another thread, and has no transactions of Nemcon. */
-    private record Runs(PartialCommits commits) implements ObservationHandler<ScheduledTaskObservationContext> {
+    private record Runs(UnfinishedTransactions unfinished)
+            implements ObservationHandler<ScheduledTaskObservationContext> {
         @Override
         public boolean supportsContext(Observation.Context context) {
             return context instanceof ScheduledTaskObservationContext;
@@ -101,16 +101,15 @@ public final class FailedJobs implements SchedulingConfigurer, ApplicationListen
                     && ReactiveAdapterRegistry.getSharedInstance()
                                     .getAdapter(run.getMethod().getReturnType())
                             == null) {
-                commits.beforeCall(run, () -> false);
+                unfinished.beforeCall(run);
             }
         }
 
         @Override
         public void onStop(ScheduledTaskObservationContext run) {
-            commits.afterCall(
+            unfinished.afterCall(
                     run,
-                    ClassUtils.getQualifiedMethodName(run.getMethod(), ClassUtils.getUserClass(run.getTargetClass())),
-                    new Ending(run.getError(), 0, false, true));
+                    ClassUtils.getQualifiedMethodName(run.getMethod(), ClassUtils.getUserClass(run.getTargetClass())));
         }
     }
 }

@@ -1,8 +1,9 @@
-package io.nemcon.jms.internal;
+package io.nemcon.jms;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import jakarta.jms.JMSException;
@@ -16,18 +17,18 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the risks that show when a thread sends or receives. Thread-safe. */
-public final class MessageRisks {
+final class MessageRisks {
 
     private final RiskRegistry risks;
     private final TransactionManager transactions;
 
-    public MessageRisks(Nemcon nemcon) {
+    MessageRisks(Nemcon nemcon) {
         this.risks = RiskRegistry.of(nemcon.risks());
         this.transactions = nemcon.transactionManager();
     }
 
     /** Returns a destination's name in the form of a risk's subject. */
-    public static String subjectOf(@Nullable Object destination) throws JMSException {
+    static String subjectOf(@Nullable Object destination) throws JMSException {
         if (destination instanceof Queue queue) {
             return subjectOf(queue.getQueueName());
         }
@@ -37,7 +38,7 @@ public final class MessageRisks {
     }
 
     /** Whether the calling thread has a transaction whose commit or rollback has not begun. */
-    public boolean isInTransaction() {
+    boolean isInTransaction() {
         return openTransaction() != null;
     }
 
@@ -46,7 +47,7 @@ public final class MessageRisks {
      *
      * @throws RiskRefusedException if it is refused. The thread's transaction can then only roll back
      */
-    public void check(RiskKind kind, String subject, String detail) {
+    void check(RiskKind kind, String subject, String detail) {
         try {
             risks.check(kind, subject, detail);
         } catch (RiskRefusedException refused) {
@@ -58,12 +59,20 @@ public final class MessageRisks {
         }
     }
 
+    /** Repeats the refusal of this risk, if there was one. */
+    void checkAgain(RiskKind kind, String subject) {
+        Risk refused = risks.refused(kind, subject);
+        if (refused != null) {
+            check(kind, subject, refused.detail());
+        }
+    }
+
     /**
      * Runs the checks for a message that a thread without a transaction is about to send.
      *
      * @throws RiskRefusedException if one of them finds a risk that is refused
      */
-    public void beforeSendWithoutTransaction(String resource) {
+    void beforeSendWithoutTransaction(String resource) {
         try {
             risks.writes().beforeWriteOutsideTransaction(resource);
         } catch (SQLException refused) {
