@@ -69,6 +69,10 @@ final class CommandRunner implements Command.Visitor<Result> {
                 ledger.timeMs);
         session.credential = command.credential();
         ledger.sessions.add(session);
+        if (ledger.version >= LedgerVersions.WITH_TOKENS_FROM_TIME) {
+            // Its process may have stored tokens of another ledger, which can be younger than this one.
+            ledger.locks.skipTokensUntil(ledger.timeMs);
+        }
         ledger.emit(new Effect.SessionOpened(session.id, session.ttlMs));
         return new Result.SessionOpened(session.id);
     }

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockTable {
 
+    private static final long TOKENS_PER_MS = 1_000;
+
     /** Locks by name. The keys are text, because the prefix of a name need not be a valid name. */
     private final TreeMap<String, Lock> byName = new TreeMap<>();
 
@@ -77,7 +79,7 @@ final class LockTable {
         this.led = led;
     }
 
-    /** Whether there never was a claim. */
+    /** Whether there never was a claim, and no token was skipped. */
     boolean isUntouched() {
         return lastToken == 0 && size == 0;
     }
@@ -106,6 +108,14 @@ final class LockTable {
 
     void restoreLastToken(long token) {
         lastToken = token;
+    }
+
+    /**
+     * Makes all later tokens greater than this time in microseconds. No ledger grants a million locks a second, so they
+     * exceed all that other ledgers have given out before. They stay below 2^53 until the year 2255.
+     */
+    void skipTokensUntil(long timeMs) {
+        lastToken = Math.max(lastToken, timeMs * TOKENS_PER_MS);
     }
 
     @Nullable

@@ -12,7 +12,8 @@ import io.nemcon.core.protocol.EndReason;
  * and a person decides. A session that had ended decided nothing more. Decided branches are carried out as ever.
  *
  * <p>Locks are kept only for decided transactions that are not finished. Fencing tokens that were given out after the
- * backup are lower than any to come, and no session id is used again: see {@link IndexRanges}.
+ * backup are lower than any to come ({@link LockTable#skipTokensUntil}), and no session id is used again ({@link
+ * IndexRanges}).
  *
  * <p>Instances that were mirrored from the tree are dropped, because the backup may lack it. The leader adds those that
  * still exist. Other foreign instances stay until their leases end, because some clients never register again.

@@ -44,6 +44,7 @@ import java.util.stream.Collectors;
  *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@code JoinSecret}), and are
  *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService}); the minimum time of a
  *     lock outlasts its session ({@link LockCommand.Reserve})
+ * 15  fencing tokens are above the time at which the newest session was opened, in microseconds
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -139,8 +140,11 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a lock may have a minimum time that outlasts its session. */
     public static final int WITH_MINIMUM_TIMES = 14;
 
+    /** Since this version fencing tokens follow the time, so that they also rise from one ledger to the next. */
+    public static final int WITH_TOKENS_FROM_TIME = 15;
+
     /** The versions that this software knows. */
-    public static final LedgerVersions OURS = new LedgerVersions(WITH_HELD_BRANCHES, LedgerVersions::broughtBy);
+    public static final LedgerVersions OURS = new LedgerVersions(WITH_TOKENS_FROM_TIME, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
         if (command instanceof Command.FromOperator operator) {

@@ -39,7 +39,7 @@ public final class GroupRestore {
     private static final Pattern RESTORED = Pattern.compile("(.*)" + MARK + "[0-9a-f]{8}");
 
     /** Term of the snapshot that a restored log begins with. */
-    private static final int FIRST_TERM = 1;
+    static final int FIRST_TERM = 1;
 
     private GroupRestore() {}
 

@@ -4,12 +4,16 @@ import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.ledger.Restoration;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.EntryCodec;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.server.tree.GroupState;
 import io.nemcon.server.tree.Pins;
 import io.nemcon.server.tree.Tree;
 import io.nemcon.server.tree.TreeEntry;
 import io.nemcon.server.tree.TreeSnapshot;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +61,9 @@ final class SavedState {
      */
     ByteChunks restore() {
         Restoration.of(ledger);
+        // The lost group may have raised its version after the backup, and given out fencing tokens by the newer rule.
+        Command raise = new Command.RaiseVersion(LedgerVersions.OURS.newest());
+        ledger.apply(ledger.index() + 1, GroupRestore.FIRST_TERM, new Entry(ledger.timeMs(), List.of(raise)));
         boolean used = tree != null && tree.zxid() != 0;
         if (used) {
             updatePins();
