@@ -140,7 +140,8 @@ final class ExpectedGroup {
                 RiskKind.CHANGED_GROUP,
                 "",
                 "node " + node.endpoint() + " belongs to group " + group + ", but this client's session was opened in"
-                        + " group " + expected + ". The session and its locks are lost");
+                        + " group " + expected + ". The session and its locks are lost, and both groups could grant the"
+                        + " same lock");
         if (risk.status() == Risk.Status.REFUSED) {
             refusal = risk;
         }

@@ -2,6 +2,7 @@ package io.nemcon.agent.cli;
 
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.server.config.HttpKeys;
@@ -133,7 +134,8 @@ public record AgentConfig(
             }
             NemconConfig config = NemconConfig.group(
                             nodes.stream().map(WireEndpoint::toString).collect(Collectors.joining(",")))
-                    .standingAgent();
+                    .standingAgent()
+                    .acceptedRisks(RiskKind.CHANGED_GROUP.id()); // it leaves the former group's branches alone
             String name = read.text(AgentKey.AGENT_NAME, "");
             config = checked(AgentKey.AGENT_NAME, config, known -> known.name(name));
             Duration ttl = read.duration(AgentKey.SESSION_TTL);

@@ -13,7 +13,6 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
@@ -57,6 +56,11 @@ class GroupIdentityIT extends EndToEnd {
 
     private void createNodes(int count) throws IOException {
         nodes = teardown.add(new ProxiedNodes(folder, count));
+    }
+
+    /** Returns the configuration of a client that goes on in another group. */
+    private NemconConfig following() {
+        return NemconConfig.group(nodes.addresses()).acceptedRisks(RiskKind.CHANGED_GROUP.id());
     }
 
     private NemconShell operator() {
@@ -395,14 +399,15 @@ class GroupIdentityIT extends EndToEnd {
 
     /** The logs of the two groups are equally long, so the second client gets the first one's session id. */
     @Test
-    void aClientThatMeetsAnotherGroupLosesItsLocksAndGoesOnThere() throws Exception {
+    void aClientThatAcceptsAnotherGroupLosesItsLocksAndGoesOnThereWithHigherTokens() throws Exception {
         createNodes(1);
         foundGroupWithLogOfFixedLength();
-        NemconConfig patient = NemconConfig.group(nodes.addresses()).sessionTtl(Duration.ofMinutes(10));
+        NemconConfig patient = following().sessionTtl(Duration.ofMinutes(10));
         Nemcon first = teardown.add(Nemcon.open(patient.name("first")));
         Gtrid before = TransactionCalls.newId(first);
         DistributedLock ofFirst = first.locks().lock("report");
         ofFirst.lock();
+        long formerToken = ofFirst.token();
         nodes.link("first", 0).become(LinkState.CUT);
         nodes.loseDisk(0);
         foundGroupWithLogOfFixedLength();
@@ -410,6 +415,7 @@ class GroupIdentityIT extends EndToEnd {
         assertThat(TransactionCalls.newId(second).session()).isEqualTo(before.session());
         DistributedLock ofSecond = second.locks().lock("report");
         ofSecond.lock();
+        assertThat(ofSecond.token()).isGreaterThan(formerToken);
 
         nodes.link("first", 0).become(LinkState.CLEAR);
 
@@ -417,24 +423,23 @@ class GroupIdentityIT extends EndToEnd {
         assertThatThrownBy(ofFirst::unlock).hasMessageContaining("lost");
         assertThat(first.locks().lock("report").tryLock()).isFalse();
         ofSecond.unlock();
-        assertThat(nextToken(first)).isPositive();
+        assertThat(nextToken(first)).isGreaterThan(formerToken);
         assertThat(first.risks().list())
                 .extracting(Risk::kind, Risk::status)
-                .containsExactly(tuple(RiskKind.CHANGED_GROUP, Risk.Status.OPEN));
+                .containsExactly(tuple(RiskKind.CHANGED_GROUP, Risk.Status.ACCEPTED));
         assertThat(second.risks().list()).isEmpty();
-        eventually().untilAsserted(() -> assertThat(status()).contains("first 1 open changed-group"));
+        eventually().untilAsserted(() -> assertThat(status()).contains("first 1 accepted changed-group"));
     }
 
     @Test
-    void aClientThatRefusesRisksLosesItsLocksAndDoesNotGoOnInAnotherGroup() throws Exception {
+    void aClientLosesItsLocksAndRefusesToGoOnInAnotherGroup() throws Exception {
         createNodes(1);
         nodes.start(0, AT_ONCE);
         nodes.awaitLeader();
         Nemcon shop = teardown.add(Nemcon.open(NemconConfig.group(nodes.addresses())
                 .name("shop")
                 .sessionTtl(Duration.ofMinutes(10))
-                .requestTimeout(Duration.ofSeconds(3))
-                .risks(RiskPolicy.REFUSE)));
+                .requestTimeout(Duration.ofSeconds(3))));
         DistributedLock lock = shop.locks().lock("report");
         lock.lock();
 
@@ -459,7 +464,7 @@ class GroupIdentityIT extends EndToEnd {
         createNodes(1);
         nodes.start(0, AT_ONCE);
         nodes.awaitLeader();
-        Nemcon shop = connect(nodes.addresses(), "shop");
+        Nemcon shop = teardown.add(Nemcon.open(following().name("shop").requestTimeout(TIMEOUT)));
         Gtrid before = TransactionCalls.newId(shop);
 
         nodes.loseDisk(0);
@@ -477,7 +482,7 @@ class GroupIdentityIT extends EndToEnd {
         nodes.awaitLeader();
         JdbcDataSource orders = new JdbcDataSource();
         orders.setURL("jdbc:h2:" + folder.resolve("orders"));
-        Nemcon shop = connect(nodes.addresses(), "shop");
+        Nemcon shop = teardown.add(Nemcon.open(following().name("shop").requestTimeout(TIMEOUT)));
         XaRecoverableResource resource = XaRecoverableResource.of("orders", orders);
         ParticipantAgent agent = ParticipantAgent.of(shop);
         agent.register(resource);
