@@ -2,6 +2,7 @@ package io.nemcon.xa.handle;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** Finds the risks of a data source's statements that only its database's catalog shows. Thread-safe. */
 public interface CatalogChecks {
@@ -16,6 +17,14 @@ public interface CatalogChecks {
 
         /** Called before any other statement, which may call a function that writes, and throws to refuse it. */
         default void beforeQuery(String sql) throws SQLException {}
+
+        /** Called before Nemcon itself works in the branch, for example to write to an outbox. */
+        default void beforeOwnStatements() {}
+
+        /** Called before the branch votes or commits. Returns the message of a refusal. */
+        default Optional<String> checkCommit() {
+            return Optional.empty();
+        }
 
         /** Called after a statement that has changed the schema. */
         default void schemaChanged(String sql) {}

@@ -28,13 +28,12 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private volatile WorkGate gate;
     private volatile Connection target;
     private final OpenStatements statements = new OpenStatements(this);
-    private final int changesBefore;
+    private volatile boolean hasWritten;
     private volatile boolean closed;
 
     EnlistedConnection(WorkGate gate, Connection target) {
         this.gate = gate;
         this.target = target;
-        this.changesBefore = gate.changes();
     }
 
     WorkGate gate() {
@@ -58,6 +57,14 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     public Connection delegate() throws SQLException {
         requireUsable();
         return target;
+    }
+
+    /** Called before work of this handle passes the gate. */
+    void beforeWork(SqlText text) throws SQLException {
+        requireUsable();
+        if (!hasWritten && WorkGate.changesRows(text)) {
+            hasWritten = true;
+        }
     }
 
     /** Called when a statement of this handle is closed on its own. */
@@ -160,7 +167,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     /** A caller that has written nothing cannot take work for undone that commits later. */
     private SQLException refusedCommit(String call, String instead) {
-        if (gate.changes() != changesBefore) {
+        if (hasWritten) {
             gate.onRefusedCommit(call);
         }
         return refused(call, instead);

@@ -211,7 +211,7 @@ final class EnlistedResultSet extends EnlistedWrapper<ResultSet>
     }
 
     private void write(Action action) throws SQLException {
-        handle.requireUsable();
+        handle.beforeWork(SqlText.NONE);
         handle.gate().run(false, () -> {
             action.run(target);
             return null;

@@ -190,12 +190,12 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @SuppressWarnings("unchecked") // the gate returns what the call does
     final <R> R run(SqlText text, Call<R> call) throws SQLException {
-        handle.requireUsable();
+        handle.beforeWork(text);
         return (R) Objects.requireNonNull(handle.gate().execute(target, text, call::run));
     }
 
     final @Nullable ResultSet query(SqlText text, WorkGate.Work query) throws SQLException {
-        handle.requireUsable();
+        handle.beforeWork(text);
         return wrap((ResultSet) handle.gate().execute(target, text, query));
     }
 

@@ -4,7 +4,6 @@ import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
-import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
@@ -88,8 +87,6 @@ public final class WorkGate {
 
     private CatalogChecks.OfBranch catalog = CatalogChecks.OfBranch.NONE;
 
-    private final AtomicInteger changes = new AtomicInteger();
-
     /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
     private volatile @Nullable String refusedCommit;
 
@@ -124,28 +121,25 @@ public final class WorkGate {
         catalog.afterEnd();
     }
 
-    /** How many statements that change rows have passed. */
-    int changes() {
-        return changes.get();
-    }
-
     void onRefusedCommit(String call) {
         refusedCommit = call;
     }
 
-    /** Records the risk of committing this work. Returns its message if it is refused. */
+    /** Records the risks of committing this work. Returns the message of one that is refused. */
     public Optional<String> checkCommit() {
+        return checkRefusedCommit().or(catalog::checkCommit);
+    }
+
+    private Optional<String> checkRefusedCommit() {
         String call = refusedCommit;
         if (call == null || risks == null) {
             return Optional.empty();
         }
-        Risk risk = risks.registry()
-                .report(
-                        RiskKind.LIBRARY_COMMIT,
-                        risks.resource(),
-                        "Code has written to " + risks.resource() + " and has ignored that its " + call
-                                + " was refused, so it does not know that its work would commit now");
-        return risk.status() == Risk.Status.REFUSED ? Optional.of(risk.message()) : Optional.empty();
+        return risks.checkCommit(
+                RiskKind.LIBRARY_COMMIT,
+                risks.resource(),
+                "Code has written to " + risks.resource() + " and has ignored that its " + call
+                        + " was refused, so it does not know that its work would commit now");
     }
 
     /** Returns a new handle on the connection. */
@@ -157,6 +151,7 @@ public final class WorkGate {
         }
         mayHoldState = true;
         listener.beforeOwnStatements();
+        catalog.beforeOwnStatements();
         return new EnlistedConnection(
                 this, connection instanceof FilteredConnection filtered ? filtered.unfiltered() : connection);
     }
@@ -495,14 +490,12 @@ public final class WorkGate {
         if (changesRows(text)) {
             context.beforeChange();
             catalog.beforeChange(text.sql());
-            listener.beforeChange(text);
-            changes.incrementAndGet();
         } else if (!text.sql().isEmpty()) {
             catalog.beforeQuery(text.sql());
         }
     }
 
-    private static boolean changesRows(SqlText text) {
+    static boolean changesRows(SqlText text) {
         return !text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()));
     }
 

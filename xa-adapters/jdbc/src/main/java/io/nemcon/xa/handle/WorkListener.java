@@ -19,9 +19,6 @@ public interface WorkListener {
         return false;
     }
 
-    /** Called before work that changes rows. The text is empty for an updatable result set. */
-    default void beforeChange(SqlText text) {}
-
     /** Called before a piece of work begins, once its text was accepted. */
     default void starting(SqlText text) throws SQLException {}
 

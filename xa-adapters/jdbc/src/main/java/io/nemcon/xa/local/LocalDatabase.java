@@ -77,7 +77,6 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     private final String limits;
     private final Decisions decisions;
     private final RepeatedChecks servers;
-    private final CommittingStatements committing = new CommittingStatements();
 
     private LocalDatabase(
             AdapterSettings settings,
@@ -225,7 +224,6 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                 own,
                 rules,
                 new ImplicitCommits(() -> settings.isOnlyResource() && context.isOnlyParticipant()),
-                committing,
                 new StatementRisks(
                         RiskRegistry.of(settings.risks()), settings.name().value(), context));
         WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);

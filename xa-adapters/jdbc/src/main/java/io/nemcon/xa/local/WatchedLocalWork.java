@@ -28,11 +28,6 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     private final TransactionMarker marker;
     private final TransactionWatch watch;
     private final ImplicitCommits implicitCommits;
-    private final CommittingStatements committing;
-    private final StatementRisks risks;
-
-    /** Whether a statement has changed rows, which an implicit commit would make final. */
-    private volatile boolean hasChanges;
 
     /** What the watch has said about an end of the transaction. */
     private volatile @Nullable String ended;
@@ -43,19 +38,25 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     /** Whether a savepoint was set after that error, so that a rollback to a savepoint proves nothing. */
     private volatile boolean hasLaterSavepoint;
 
-    WatchedLocalWork(
-            Connection connection,
-            CommitRules rules,
-            ImplicitCommits implicitCommits,
-            CommittingStatements committing,
-            StatementRisks risks)
+    WatchedLocalWork(Connection connection, CommitRules rules, ImplicitCommits implicitCommits, StatementRisks risks)
             throws SQLException {
-        this.committing = committing;
-        this.risks = risks;
         this.rules = rules;
         this.implicitCommits = implicitCommits;
         this.watch = rules.watch(connection);
-        this.marker = new TransactionMarker(connection, rules, watch, sql -> committing.onCommitted(sql, risks));
+        this.marker = new TransactionMarker(connection, rules, watch, sql -> onHiddenCommit(sql, risks));
+    }
+
+    /** The transaction goes on, because only its commit can make it whole. */
+    private static void onHiddenCommit(String sql, StatementRisks risks) {
+        if (risks.needsAtomicity()) {
+            risks.registry()
+                    .notChecked(
+                            RiskKind.IMPLICIT_COMMIT,
+                            risks.resource(),
+                            SqlText.of(sql).beginning()
+                                    + " has committed the work before it, which Nemcon could not see"
+                                    + " in time. Run it outside transactions");
+        }
     }
 
     CommitRules rules() {
@@ -85,7 +86,6 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     public void requireAllowed(String firstWord, String sql) throws SQLException {
         if (rules.changesSchemaAndCommits(firstWord, sql)
                 && implicitCommits.allow(firstWord.toUpperCase(Locale.ROOT))) {
-            checkImplicitCommit(firstWord);
             marker.forget();
             return;
         }
@@ -94,7 +94,6 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
             throw LocalWork.refusal(command);
         }
         watch.requireAllowed(firstWord, sql);
-        committing.beforeStatement(sql, risks);
         if (!implicitCommits.any()) {
             marker.accept(firstWord, sql);
         }
@@ -103,32 +102,8 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
     }
 
-    private void checkImplicitCommit(String firstWord) throws SQLException {
-        if (hasChanges) {
-            risks.check(
-                    RiskKind.IMPLICIT_COMMIT,
-                    risks.resource(),
-                    firstWord.toUpperCase(Locale.ROOT) + " commits the earlier writes of its transaction");
-        }
-    }
-
-    /** TRUNCATE leaves nothing uncommitted where it commits. */
-    @Override
-    public void beforeChange(SqlText text) {
-        if (!hasChanges && !isAllowedCommit(text)) {
-            hasChanges = true;
-        }
-    }
-
-    private boolean isAllowedCommit(SqlText text) {
-        return implicitCommits.any() && rules.changesSchemaAndCommits(text.firstWord(), text.sql());
-    }
-
     @Override
     public void starting(SqlText text) throws SQLException {
-        if (isAllowedCommit(text)) { // It may have been prepared before the writes.
-            checkImplicitCommit(text.firstWord());
-        }
         work.starting(text);
         if (!implicitCommits.any()) {
             marker.starting(text);

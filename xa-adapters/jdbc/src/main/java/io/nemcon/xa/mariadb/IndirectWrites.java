@@ -13,18 +13,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The triggers, routines and views of one database that write to tables without transactions or commit, directly or
- * through each other. It follows them into other databases. Never changed after it was read.
+ * The triggers, routines and views of one database that write to tables without transactions or beyond the undo log, or
+ * that commit, directly or through each other. It follows them into other databases. Never changed after it was read.
  */
 final class IndirectWrites {
 
-    static final IndirectWrites NONE = new IndirectWrites("", false);
+    static final IndirectWrites NONE = new IndirectWrites("", false, "");
 
     /** Limit of the databases that are read, with the first one. */
     private static final int DATABASES_MAX = 10;
@@ -52,6 +53,9 @@ final class IndirectWrites {
     private final String database;
     private final boolean caseless;
 
+    /** The database of the undo log; empty in the other modes. */
+    private final String ofUndoLog;
+
     /** For each use of an object, the uses whose text has it. */
     private final Map<Use, Set<Use>> causes = new HashMap<>();
 
@@ -61,8 +65,14 @@ final class IndirectWrites {
     private final Set<Use> routines = new HashSet<>();
     private final Set<Use> committing = new HashSet<>();
 
-    /** The routines of which not all statements are known. */
+    /** The routines of which not all statements are known, and the views that cannot be read. */
     private final Set<Use> opaque = new HashSet<>();
+
+    /** In undo mode, those and all that leads to them. */
+    private final Set<Use> leadingToOpaque = new HashSet<>();
+
+    /** In undo mode, for each use that leads to a table of another database, one such table. */
+    private final Map<Use, String> reachedElsewhere = new HashMap<>();
 
     /** The tables of joins in triggers and routines, of which the text does not tell whether they are updated. */
     private final Set<Use> possibleUpdates = new HashSet<>();
@@ -73,35 +83,30 @@ final class IndirectWrites {
     /** The written tables whose engines are not known. */
     private final Set<String> unseen = new TreeSet<>();
 
-    private boolean usesTemporaryTables;
-
-    private IndirectWrites(String database, boolean caseless) {
+    private IndirectWrites(String database, boolean caseless, String ofUndoLog) {
         this.caseless = caseless;
+        this.ofUndoLog = nameOf(ofUndoLog);
         this.database = nameOf(database);
     }
 
     /**
      * @param ownEngines of the database's tables without transactions
-     * @param withTables false to read only the routines, for their commits
+     * @param ofUndoLog the database of the undo log; empty in the other modes
      */
-    static IndirectWrites read(Catalog catalog, String database, Map<String, String> ownEngines, boolean withTables)
+    static IndirectWrites read(Catalog catalog, String database, Map<String, String> ownEngines, String ofUndoLog)
             throws SQLException {
-        IndirectWrites writes = new IndirectWrites(database, catalog.caseless());
+        IndirectWrites writes = new IndirectWrites(database, catalog.caseless(), ofUndoLog);
         Set<String> read = new HashSet<>();
-        Grants grants = withTables ? catalog.grants() : null;
+        Grants grants = catalog.grants();
         for (String next = writes.database; !next.isEmpty(); next = writes.nextDatabase(read)) {
             read.add(next);
             writes.readRoutines(catalog, next);
-            if (grants != null) {
-                writes.addTables(next, read.size() == 1 ? ownEngines : catalog.engines(next));
-                writes.readTriggers(catalog, grants, next);
-                writes.readViews(catalog, next);
-            }
+            writes.addTables(next, read.size() == 1 ? ownEngines : catalog.engines(next));
+            writes.readTriggers(catalog, grants, next);
+            writes.readViews(catalog, next);
         }
-        if (grants != null) {
-            writes.findUnseenObjects(catalog, grants);
-            writes.findUnseenTables(catalog, read);
-        }
+        writes.findUnseenObjects(catalog, grants);
+        writes.findUnseenTables(catalog, read);
         writes.spread();
         return writes;
     }
@@ -126,6 +131,35 @@ final class IndirectWrites {
         return tables;
     }
 
+    /**
+     * Returns a table outside the database of the undo log that this write or call in the first database leads to.
+     *
+     * @param withTarget whether the table that the write names counts too
+     */
+    Optional<String> tableElsewhere(Write write, boolean withTarget) {
+        Set<Use> uses = usesOf(write, database);
+        if (withTarget && uses.stream().anyMatch(this::isElsewhere)) {
+            return Optional.of(database + "." + write.target().name());
+        }
+        return uses.stream().filter(reachedElsewhere::containsKey).findFirst().map(reachedElsewhere::get);
+    }
+
+    /** Whether this write or call leads to code that may write beyond the undo log unseen. */
+    boolean leadsToUnknownCode(Write write) {
+        return usesOf(write, database).stream().anyMatch(leadingToOpaque::contains);
+    }
+
+    /** Whether every statement that names only the first database is certain to stay within the undo log. */
+    boolean staysInUndoLog() {
+        return reachedElsewhere.isEmpty() && leadingToOpaque.isEmpty() && database.equals(ofUndoLog);
+    }
+
+    private boolean isElsewhere(Use use) {
+        return !ofUndoLog.isEmpty()
+                && !use.event().isOfRoutine()
+                && !use.database().equals(ofUndoLog);
+    }
+
     /** Whether this procedure, or one that it calls, has a statement that commits. */
     boolean commits(String procedure) {
         return committing.contains(callOf(procedure));
@@ -148,11 +182,6 @@ final class IndirectWrites {
             reasons.addAll(unread);
         }
         return String.join("; ", reasons.stream().limit(NAMED_MAX).toList());
-    }
-
-    /** Whether a trigger or routine has a temporary table, of which the server warns in the same way. */
-    boolean usesTemporaryTables() {
-        return usesTemporaryTables;
     }
 
     /** Returns a database that the objects which were read refer to; empty if there is no further one to read. */
@@ -215,8 +244,6 @@ final class IndirectWrites {
         for (Target table : Write.possiblyUpdatedIn(body)) {
             possibleUpdates.add(use(Event.UPDATE, databaseOf(table, owner.database()), table.name(), ""));
         }
-        usesTemporaryTables |=
-                InnoDbCatalogChecks.TEMPORARY.matcher(Write.codeOf(body)).find();
     }
 
     /** A write through a join changes the table of the columns that it assigns. */
@@ -224,6 +251,7 @@ final class IndirectWrites {
         for (Definition view : limited(catalog.updatableViews(in))) {
             if (view.text().isEmpty()) {
                 unread.add("its views need GRANT SELECT, SHOW VIEW ON `" + in + "`.*");
+                OF_TABLES.forEach(event -> opaque.add(use(event, in, view.name(), "")));
             }
             ViewText text = new ViewText(Write.codeOf(view.text()));
             text.onlyTable().ifPresent(table -> addView(in, view.name(), "", table, ""));
@@ -298,7 +326,20 @@ final class IndirectWrites {
                 .forEach(use -> unread.add("in a trigger or routine, " + Write.describePossibleUpdate(use.name())));
         committing.addAll(callersOf(committing));
         opaque.addAll(callersOf(opaque));
+        if (!ofUndoLog.isEmpty()) {
+            spreadBeyondUndoLog();
+        }
         causes.clear();
+    }
+
+    private void spreadBeyondUndoLog() {
+        for (Use write : causes.keySet()) {
+            if (isElsewhere(write)) {
+                causesOf(write).forEach(cause -> reachedElsewhere.put(cause, write.database() + "." + write.name()));
+            }
+        }
+        leadingToOpaque.addAll(opaque);
+        opaque.forEach(use -> leadingToOpaque.addAll(causesOf(use)));
     }
 
     /** Triggers and functions cannot commit, so only procedures count. */

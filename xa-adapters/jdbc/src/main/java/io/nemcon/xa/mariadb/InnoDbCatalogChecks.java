@@ -3,7 +3,6 @@ package io.nemcon.xa.mariadb;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.StatementRisks;
@@ -18,33 +17,31 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds writes to tables without transactions, and calls of procedures that commit, in MariaDB and MySQL. What the catalog
- * does not show, the server tells only after a rollback, by a warning. If that risk is refused, so are later writes to
- * what the transaction had written to. Thread-safe.
+ * Finds writes to tables without transactions, calls of procedures that commit, and {@link OtherDatabaseWrites} in MariaDB
+ * and MySQL. The first two are the same without Nemcon, so the catalog is read for them only if a branch's work has to
+ * be atomic with something else. Thread-safe.
  */
 final class InnoDbCatalogChecks implements CatalogChecks {
 
     private static final int INCOMPLETE_ROLLBACK = 1196;
 
-    /** Limit of the tables that a message names. */
-    private static final int NAMED_MAX = 10;
+    /** The statement with which Spring's MySQLMaxValueIncrementer draws ids, for which a rollback does not matter. */
+    private static final Pattern DRAWS_IDS = Pattern.compile(
+            "update\\s++\\S++\\s++set\\s++(\\S++)\\s*+=\\s*+last_insert_id\\(\\1\\s*+\\+\\s*+\\d++\\)(?:\\s++limit\\s++1)?",
+            Pattern.CASE_INSENSITIVE);
 
-    /** Limit of the tables and procedures that a branch remembers. */
-    private static final int WRITTEN_MAX = 100;
-
-    /** Limit of the tables and procedures that are refused because of a warning. */
-    private static final int SUSPECTS_MAX = 10_000;
-
-    private static final String WARNING = "The server could not roll back all writes of a transaction (warning 1196)";
-
-    static final Pattern TEMPORARY = Pattern.compile("\\btemporary\\s+table\\b", Pattern.CASE_INSENSITIVE);
+    /** Dynamic SQL whose text is in a user variable. */
+    private static final Pattern TEXT_IN_VARIABLE = Pattern.compile(
+            "\\s*+(?:prepare\\s++[\\w$`]++\\s++from|execute\\s++immediate)\\s*+(@[\\w$.]++)\\s*+(?:using\\b[^;]*+)?;?\\s*+",
+            Pattern.CASE_INSENSITIVE);
 
     /** The definition of a routine may contain such a statement too. */
     private static final Pattern ONLY_TEMPORARY =
@@ -68,23 +65,15 @@ final class InnoDbCatalogChecks implements CatalogChecks {
     /** In the other modes the server refuses a procedure's commit, or the undo log does. */
     private final boolean proceduresCommit;
 
-    /** The undo log's own routines roll back, and their warnings say nothing about the application's tables. */
-    private final boolean readsWarnings;
-
-    /** The tables without transactions that the database had when the warning came. */
-    private record Suspicion(String database, Set<String> tables) {}
+    private final boolean hasUndoLog;
 
     /** What a USE has selected. It holds until the driver reports another database than it did then. */
     private record Selection(String database, String ofDriver) {}
 
-    private final Map<Target, Suspicion> suspects = new ConcurrentHashMap<>();
-
-    private volatile boolean usesTemporaryTables;
-
     InnoDbCatalogChecks(AdapterSettings settings) {
         this.objects = new RiskyObjectsCache(settings);
         this.proceduresCommit = settings.mode() == Mode.LOCAL;
-        this.readsWarnings = settings.mode() != Mode.UNDO;
+        this.hasUndoLog = settings.mode() == Mode.UNDO;
     }
 
     @Override
@@ -94,9 +83,6 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
     @Override
     public void schemaChanged(String sql) {
-        if (TEMPORARY.matcher(sql).find()) {
-            usesTemporaryTables = true;
-        }
         if (!ONLY_TEMPORARY.matcher(sql).lookingAt()) {
             objects.invalidate();
         }
@@ -107,11 +93,17 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         private final Connection own;
         private final StatementRisks risks;
 
+        /** Null unless the branch is in undo mode. */
+        private final @Nullable OtherDatabaseWrites otherDatabases;
+
+        private volatile boolean hasOutbox;
+        private volatile boolean hasSeenPrepare;
+
+        /** Whether a statement has been searched for tables without transactions. */
+        private volatile boolean searched;
+
         /** Whether a statement's text has shown such a table, which then explains the server's warning. */
         private volatile boolean found;
-
-        /** What the branch has written to or called; kept only where a warning would lead to refusals. */
-        private final Set<Target> written = ConcurrentHashMap.newKeySet();
 
         /** Whether a USE has run since the server was asked for the current database. Not every driver notices one. */
         private volatile boolean selectionUnknown;
@@ -121,27 +113,89 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         Branch(Connection own, StatementRisks risks) {
             this.own = own;
             this.risks = risks;
+            this.otherDatabases = hasUndoLog ? new OtherDatabaseWrites(objects, risks) : null;
+        }
+
+        @Override
+        public void beforeOwnStatements() {
+            hasOutbox = true;
+        }
+
+        private boolean needsAtomicity() {
+            return hasOutbox || risks.needsAtomicity();
         }
 
         @Override
         public void beforeChange(String sql) throws SQLException {
+            boolean needsAtomicity = needsAtomicity();
+            if (!needsAtomicity && otherDatabases == null) {
+                return;
+            }
+            boolean dynamic = !isPlainChange(sql) && Write.runsText(sql);
+            String code = dynamic ? codeOfDynamicSql(sql) : sql;
+            if (otherDatabases != null) {
+                checkOtherDatabases(otherDatabases, code, dynamic);
+            }
+            if (needsAtomicity) {
+                checkRollback(code);
+            }
+        }
+
+        /** Reading a variable takes no snapshot. */
+        private String codeOfDynamicSql(String sql) throws SQLException {
+            Matcher variable = TEXT_IN_VARIABLE.matcher(sql);
+            String text = variable.matches() ? Queries.text(own, "SELECT " + variable.group(1)) : null;
+            return Write.codeOf(text == null ? sql : text);
+        }
+
+        private void checkOtherDatabases(OtherDatabaseWrites writes, String sql, boolean dynamic) throws SQLException {
+            String current = currentDatabase();
+            if (dynamic ? Write.hasDynamicSql(sql) : executesUnseenText(sql)) {
+                writes.onUnknownCode(
+                        risks.resource(),
+                        "a transaction runs dynamic SQL whose text is an expression, or was prepared before it began");
+            }
+            if (!current.isEmpty()
+                    && objects.of(current).indirect().staysInUndoLog()
+                    && !NAMES_OTHER_DATABASE.get(sql)) {
+                return;
+            }
+            for (Write write : Write.allIn(sql)) {
+                String database = databaseOf(write.target(), current);
+                if (!database.isEmpty()) {
+                    writes.check(database, write, dynamic);
+                }
+            }
+        }
+
+        private boolean executesUnseenText(String sql) {
+            return !hasSeenPrepare && SqlText.firstWord(sql, 0).equals("execute");
+        }
+
+        @Override
+        public Optional<String> checkCommit() {
+            return otherDatabases == null ? Optional.empty() : otherDatabases.checkCommit();
+        }
+
+        /** Looks for what the server's own rollback would not undo. */
+        private void checkRollback(String sql) throws SQLException {
+            searched = true;
             String current = currentDatabase();
             boolean plain = isPlainChange(sql);
             if (proceduresCommit && !plain) {
                 checkCalls(sql, current);
             }
-            if (isHarmless(sql, current) && suspects.isEmpty()) {
+            if (isHarmless(sql, current)) {
+                return;
+            }
+            if (DRAWS_IDS.matcher(sql).matches()) {
+                found = true;
                 return;
             }
             for (Target table : plain ? WrittenTables.of(sql) : tablesOfEachStatement(sql)) {
                 String database = databaseOf(table, current);
                 if (!database.isEmpty()) {
                     checkTable(database, table.name());
-                }
-            }
-            if (readsWarnings && isRefusing()) {
-                for (Target target : WrittenTables.of(sql)) {
-                    checkSuspect(new Target(databaseOf(target, current), target.name()));
                 }
             }
             checkIndirect(sql, current);
@@ -162,17 +216,24 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
         @Override
         public void beforeQuery(String sql) throws SQLException {
-            if (!readsWarnings) {
-                return;
-            }
             String word = SqlText.firstWord(sql, 0);
             if (word.equals("use")) {
                 selectionUnknown = true;
             } else if (word.equals("prepare")) { // Its text shows only here, and not when it is executed.
-                beforeChange(Write.codeOf(sql));
-            } else if (CALLING_FUNCTIONS.contains(word)) {
+                hasSeenPrepare = true;
+                beforeChange(sql);
+            } else if (CALLING_FUNCTIONS.contains(word) && sql.indexOf('(') >= 0) {
+                checkFunctions(sql);
+            }
+        }
+
+        private void checkFunctions(String sql) throws SQLException {
+            if (otherDatabases != null) {
+                checkOtherDatabases(otherDatabases, sql, false);
+            }
+            if (needsAtomicity()) {
                 String current = currentDatabase();
-                if (sql.indexOf('(') >= 0 && !isHarmless(sql, current)) {
+                if (!isHarmless(sql, current)) {
                     checkIndirect(sql, current);
                 }
             }
@@ -206,10 +267,6 @@ final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        private boolean isRefusing() {
-            return risks.registry().policy() == RiskPolicy.REFUSE;
-        }
-
         private boolean isHarmless(String sql, String current) {
             return sql.indexOf('.') < 0
                     && (current.isEmpty() || objects.of(current).isEmpty());
@@ -236,15 +293,18 @@ final class InnoDbCatalogChecks implements CatalogChecks {
             RiskKind kind = RiskKind.IMPLICIT_COMMIT;
             RiskRegistry registry = risks.registry();
             IndirectWrites known = objects.of(database).indirect();
-            if (registry.refuses(kind, risks.resource()) && (known.commits(procedure) || !known.lists(procedure))) {
-                known = objects.currentUnlessFailing(database).indirect(); // It may have been cured or created since.
+            if (known.commits(procedure) && registry.refuses(kind, risks.resource())) {
+                known = objects.readAgain(database).indirect(); // It may have been cured since.
+            } else if (!known.lists(procedure)) {
+                known = objects.currentUnlessFailing(database).indirect(); // It may have been created since.
             }
             String subject = risks.resource() + ":" + procedure;
             if (known.commits(procedure)) {
                 risks.check(
                         kind,
                         risks.resource(),
-                        "The procedure " + procedure + " runs a statement that commits, and is called in local mode");
+                        "The procedure " + procedure
+                                + " runs a statement that commits, so in local mode a rollback would leave the work before it");
             } else if (known.isFullyKnown(procedure)) {
                 registry.withdraw(kind, subject);
             } else {
@@ -278,7 +338,7 @@ final class InnoDbCatalogChecks implements CatalogChecks {
                     risks.check(
                             RiskKind.NON_TRANSACTIONAL_TABLE,
                             subject,
-                            describe(table, known.engines()) + ", and a statement that uses "
+                            describe(table, known.engines()) + ". A statement that uses "
                                     + write.target().name() + " writes to it through a trigger, routine or view");
                 }
             }
@@ -287,33 +347,8 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         /** Before a table is refused it is looked at again, because it may have been converted meanwhile. */
         private RiskyObjects latest(String database, String subject) {
             return risks.registry().refuses(RiskKind.NON_TRANSACTIONAL_TABLE, subject)
-                    ? objects.current(database)
+                    ? objects.readAgain(database)
                     : objects.of(database);
-        }
-
-        /** A suspicion ends when one of the tables that could explain it has been converted or dropped. */
-        private void checkSuspect(Target target) throws SQLException {
-            Suspicion suspicion = suspects.get(target);
-            if (suspicion != null) {
-                if (objects.current(suspicion.database()).engines().keySet().containsAll(suspicion.tables())) {
-                    risks.check(
-                            RiskKind.NON_TRANSACTIONAL_TABLE,
-                            risks.resource(),
-                            WARNING + " that had used " + target.name() + mayWriteTo(suspicion.tables()));
-                }
-                suspects.values().removeIf(suspicion::equals);
-                if (suspects.isEmpty()) {
-                    risks.registry().withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, risks.resource());
-                }
-            }
-            if (written.size() < WRITTEN_MAX) {
-                written.add(target);
-            }
-        }
-
-        private static String mayWriteTo(Set<String> tables) {
-            return ". A trigger, routine or view may write to "
-                    + String.join(", ", tables.stream().limit(NAMED_MAX).toList());
         }
 
         private void checkTable(String database, String name) throws SQLException {
@@ -330,7 +365,8 @@ final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         private static String describe(String table, Map<String, String> engines) {
-            return "The table " + table + " has the engine " + engines.get(table);
+            return "The table " + table + " has the engine " + engines.get(table)
+                    + ", so a write to it would survive a rollback";
         }
 
         @Override
@@ -338,14 +374,16 @@ final class InnoDbCatalogChecks implements CatalogChecks {
             InnoDbCatalogChecks.this.schemaChanged(sql);
         }
 
+        /** The undo log's own routines roll back, and their warnings say nothing about the application's tables. */
         @Override
         public void afterEnd() throws SQLException {
-            if (readsWarnings
-                    && !found
-                    && DriverSession.hasWarnings(own)
-                    && risks.registry().isWorthChecking(RiskKind.NON_TRANSACTIONAL_TABLE, risks.resource())
-                    && wasRollbackIncomplete()) {
-                reportIncompleteRollback();
+            if (searched && !found && !hasUndoLog && DriverSession.hasWarnings(own) && wasRollbackIncomplete()) {
+                risks.registry()
+                        .notChecked(
+                                RiskKind.NON_TRANSACTIONAL_TABLE,
+                                risks.resource(),
+                                "the server could not roll back all writes of a transaction (warning 1196), and does"
+                                        + " not say whether the table was a temporary one");
             }
         }
 
@@ -359,46 +397,6 @@ final class InnoDbCatalogChecks implements CatalogChecks {
                 }
                 return false;
             }
-        }
-
-        /** The server gives the same warning for a temporary table, which is no risk. */
-        private void reportIncompleteRollback() throws SQLException {
-            String current = currentDatabase();
-            RiskyObjects known = current.isEmpty() ? RiskyObjects.NONE : objects.current(current);
-            Set<String> tables = known.engines().keySet();
-            RiskKind kind = RiskKind.NON_TRANSACTIONAL_TABLE;
-            RiskRegistry registry = risks.registry();
-            String resource = risks.resource();
-            if (tables.isEmpty() || usesTemporaryTables || known.indirect().usesTemporaryTables()) {
-                registry.notChecked(
-                        kind, resource, WARNING + ", and does not say whether the table was a temporary one");
-            } else if (!registry.refuses(kind, resource)) {
-                registry.report(kind, resource, WARNING + mayWriteTo(tables));
-            } else if (tables.stream().anyMatch(table -> registry.refuses(kind, resource + ":" + table))) {
-                refuseWritten(new Suspicion(current, tables));
-            }
-        }
-
-        private void refuseWritten(Suspicion suspicion) {
-            RiskKind kind = RiskKind.NON_TRANSACTIONAL_TABLE;
-            String mayWriteTo = mayWriteTo(suspicion.tables());
-            if (written.isEmpty()) {
-                risks.registry()
-                        .notChecked(
-                                kind,
-                                risks.resource(),
-                                WARNING + ", and none of its statements names a table to refuse" + mayWriteTo);
-                return;
-            }
-            if (suspects.size() < SUSPECTS_MAX) {
-                written.forEach(target -> suspects.put(target, suspicion));
-            }
-            risks.registry()
-                    .report(
-                            kind,
-                            risks.resource(),
-                            WARNING + ", so that further writes to the tables that it had written to are refused"
-                                    + mayWriteTo);
         }
 
         private String currentDatabase() throws SQLException {

@@ -1,9 +1,11 @@
 package io.nemcon.xa.mariadb;
 
+import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,18 +18,12 @@ record RiskyObjects(NavigableMap<String, String> engines, IndirectWrites indirec
 
     static final RiskyObjects NONE = new RiskyObjects(Collections.emptyNavigableMap(), IndirectWrites.NONE);
 
-    /**
-     * @param withProcedures whether a procedure can commit in this mode, unnoticed if the application then dies
-     * @param withOtherDatabases whether to look for such tables elsewhere even if this database has none
-     */
-    static RiskyObjects read(Connection connection, String database, boolean withProcedures, boolean withOtherDatabases)
-            throws SQLException {
+    static RiskyObjects read(Connection connection, String database, Mode mode) throws SQLException {
         Catalog catalog = Catalog.of(connection);
         NavigableMap<String, String> engines = catalog.engines(database);
-        boolean withTables = withOtherDatabases || !engines.isEmpty();
-        return withTables || withProcedures
-                ? new RiskyObjects(engines, IndirectWrites.read(catalog, database, engines, withTables))
-                : NONE;
+        String ofUndoLog =
+                mode == Mode.UNDO ? Objects.requireNonNullElse(Queries.text(connection, "SELECT DATABASE()"), "") : "";
+        return new RiskyObjects(engines, IndirectWrites.read(catalog, database, engines, ofUndoLog));
     }
 
     /** Returns the catalog's spelling of this table's name; empty unless it is a table without transactions. */

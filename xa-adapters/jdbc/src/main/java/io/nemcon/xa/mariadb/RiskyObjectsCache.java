@@ -2,7 +2,6 @@ package io.nemcon.xa.mariadb;
 
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
@@ -61,13 +60,13 @@ final class RiskyObjectsCache {
         version.incrementAndGet();
     }
 
-    /** Waits for an entry that is merely old only if risks are refused; otherwise that is read in the background. */
+    /** Waits until an old entry has been read again, unless the catalog has just failed to answer. */
     RiskyObjects of(String database) {
         Entry entry = entries.get(database);
         if (entry != null && isYounger(entry, AGE_MAX_NANOS)) {
             return entry.objects();
         }
-        if (entry == null || (!failing && (entry.version() != version.get() || risks.policy() == RiskPolicy.REFUSE))) {
+        if (entry == null || !failing) {
             return current(database);
         }
         if (refreshing.compareAndSet(false, true)) {
@@ -83,11 +82,19 @@ final class RiskyObjectsCache {
     }
 
     /** Returns the objects as they are now, or as they were last seen if the catalog cannot be read. */
-    RiskyObjects current(String database) {
+    RiskyObjects readAgain(String database) {
+        return notOlderThan(0, database);
+    }
+
+    private RiskyObjects current(String database) {
+        return notOlderThan(CURRENT_NANOS, database);
+    }
+
+    private RiskyObjects notOlderThan(long nanos, String database) {
         reading.lock();
         try {
             Entry before = entries.get(database);
-            if (before != null && isYounger(before, CURRENT_NANOS)) {
+            if (before != null && isYounger(before, nanos)) {
                 return before.objects();
             }
             long versionBefore = version.get();
@@ -103,7 +110,7 @@ final class RiskyObjectsCache {
         }
     }
 
-    /** Like {@link #current}, but does not wait for a catalog that has just failed to answer. */
+    /** Returns what is at most a second old, but does not wait for a catalog that has just failed to answer. */
     RiskyObjects currentUnlessFailing(String database) {
         return failing ? of(database) : current(database);
     }
@@ -130,9 +137,7 @@ final class RiskyObjectsCache {
         String resource = settings.name().value();
         SharedConnection side = new SharedConnection(settings::connect, TIMEOUT);
         try {
-            boolean withOtherDatabases = settings.mode() != Mode.UNDO;
-            RiskyObjects objects = side.run(connection ->
-                    RiskyObjects.read(connection, database, settings.mode() == Mode.LOCAL, withOtherDatabases));
+            RiskyObjects objects = side.run(connection -> RiskyObjects.read(connection, database, settings.mode()));
             failing = false;
             unreadable.remove(database);
             if (unreadable.isEmpty()) {
@@ -141,7 +146,10 @@ final class RiskyObjectsCache {
             known.indirect().engines().keySet().stream()
                     .filter(table -> !objects.indirect().engines().containsKey(table))
                     .forEach(table -> risks.withdraw(RiskKind.NON_TRANSACTIONAL_TABLE, resource + ":" + table));
-            reportUnread(database, known.indirect().unread(), objects.indirect().unread());
+            if (settings.mode() != Mode.UNDO || !objects.engines().isEmpty()) { // An undo log guards all tables.
+                reportUnread(
+                        database, known.indirect().unread(), objects.indirect().unread());
+            }
             return objects;
         } catch (SQLException unread) {
             failing = true;

@@ -116,6 +116,12 @@ record Write(Event event, Target target, Set<String> columns) {
                 text == null ? found.group() : ";" + text.replace("''", "'").replace("\\'", "'") + "\n;");
     }
 
+    /** Whether this text has a PREPARE or an EXECUTE IMMEDIATE. */
+    static boolean runsText(String sql) {
+        return DYNAMIC.matcher(LITERAL_OR_COMMENT.matcher(sql).replaceAll(" x "))
+                .find();
+    }
+
     /** Whether this {@linkplain #codeOf code} runs SQL whose text is known only at run time. */
     static boolean hasDynamicSql(String code) {
         return DYNAMIC.matcher(code).find();

@@ -168,12 +168,17 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
             return true;
         }
         xidTold = session.xidIfAssigned();
-        if (xidTold != null) {
+        if (xidTold != null || hasLockToKeep()) {
             return false;
         }
         ending = true;
         session.commit();
         return true;
+    }
+
+    /** An advisory lock that a function has taken may guard the other branches' writes, so it lasts until the decision. */
+    private boolean hasLockToKeep() throws SQLException {
+        return preparable && work.mayHaveCalledFunction() && session.holdsAdvisoryLock();
     }
 
     @Override

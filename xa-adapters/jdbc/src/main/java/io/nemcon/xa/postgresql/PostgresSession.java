@@ -277,6 +277,14 @@ final class PostgresSession implements Decisions.Work {
         return "".equals(xid) ? ask("select " + XID + " where exists (select" + ForeignWrites.FROM_TABLES + ")") : xid;
     }
 
+    /** False if this user may not look at the server's locks. */
+    boolean holdsAdvisoryLock() throws SQLException {
+        return seesForeignWrites
+                && ask("select pg_catalog.min(pid) from pg_catalog.pg_locks where locktype = 'advisory'"
+                                + " and pid = pg_catalog.pg_backend_pid()")
+                        != null;
+    }
+
     boolean seesForeignWrites() {
         return seesForeignWrites;
     }

@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.ConnectionErrors;
+import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.handle.WorkListener;
@@ -34,14 +35,16 @@ final class PostgresWork implements WorkListener, ObservedWork {
     private static final Pattern RESET_ALL = Pattern.compile("\\breset\\s+all\\b");
 
     /** What the text of a statement suggests. */
-    private record Hints(boolean changesSession, boolean wantsAllCommitted, boolean resetsAll) {
+    private record Hints(
+            boolean changesSession, boolean wantsAllCommitted, boolean resetsAll, boolean mayCallFunction) {
 
         static Hints of(String sql) {
             String lower = sql.toLowerCase(Locale.ROOT);
             return new Hints(
                     hasAny(lower, OF_CHANGE) && CHANGE.matcher(sql).find(),
                     hasAny(lower, WANTS_ALL),
-                    lower.contains("reset") && RESET_ALL.matcher(lower).find());
+                    lower.contains("reset") && RESET_ALL.matcher(lower).find(),
+                    sql.indexOf('(') >= 0 && !PlainReads.onlyReads(sql));
         }
     }
 
@@ -55,6 +58,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     private volatile boolean any;
     private volatile boolean mayHaveWritten;
     private volatile boolean opened;
+    private volatile boolean mayHaveCalledFunction;
 
     /** Whether a statement may have changed the transaction's role, or made it read-only. */
     private volatile boolean changed;
@@ -107,6 +111,9 @@ final class PostgresWork implements WorkListener, ObservedWork {
         }
         if (hints.changesSession()) {
             changed = true;
+        }
+        if (hints.mayCallFunction()) {
+            mayHaveCalledFunction = true;
         }
         if (hints.wantsAllCommitted()) {
             settle.run();
@@ -247,6 +254,11 @@ final class PostgresWork implements WorkListener, ObservedWork {
     @Override
     public boolean any() {
         return any || session.state() != TransactionState.IDLE;
+    }
+
+    /** Whether a statement may have called a function that is not known to be harmless. */
+    boolean mayHaveCalledFunction() {
+        return mayHaveCalledFunction;
     }
 
     /** Whether its transaction can also write rows of Nemcon's own tables, as far as is known. */

@@ -8,6 +8,7 @@ import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMySql;
@@ -21,6 +22,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,8 @@ import org.junit.jupiter.params.Parameter;
 /** A data source on MySQL or MariaDB, whose client accepts all risks but those of statements. */
 abstract class StatementRisksFixture {
 
-    private static final Set<RiskKind> TESTED = Set.of(RiskKind.NON_TRANSACTIONAL_TABLE, RiskKind.IMPLICIT_COMMIT);
+    private static final Set<RiskKind> TESTED =
+            Set.of(RiskKind.NON_TRANSACTIONAL_TABLE, RiskKind.IMPLICIT_COMMIT, RiskKind.UNCAPTURED_ROUTINE);
 
     static final String WRITE = "insert into item values (1)";
     static final String WRITE_HISTORY = "insert into history values (1)";
@@ -42,6 +45,9 @@ abstract class StatementRisksFixture {
     TransactionManager transactions;
     NemconDataSource source;
 
+    /** The second resource, without which most of the risks do not matter. */
+    NemconDataSource other;
+
     @BeforeEach
     void createTables(@TempDir Path folder) throws SQLException {
         database = combination.newDatabase(folder);
@@ -51,6 +57,15 @@ abstract class StatementRisksFixture {
     }
 
     void start(RiskPolicy policy) throws SQLException {
+        startWithOneDatabase(policy);
+        other = NemconDataSource.builder(nemcon, "other")
+                .url("jdbc:h2:mem:" + UUID.randomUUID())
+                .examine(false)
+                .build();
+        PlainSql.execute(other, "create table sale (id int)");
+    }
+
+    void startWithOneDatabase(RiskPolicy policy) throws SQLException {
         List<String> others = Arrays.stream(RiskKind.values())
                 .filter(kind -> !TESTED.contains(kind))
                 .map(RiskKind::id)
@@ -73,6 +88,9 @@ abstract class StatementRisksFixture {
                 transactions.rollback();
             }
             source.close();
+            if (other != null) {
+                other.close();
+            }
             nemcon.close();
         }
         database.reset();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
@@ -119,7 +120,7 @@ class StatementRisksIT extends StatementRisksFixture {
         execute("call logs(1)");
         transactions.rollback();
 
-        assertThat(risks()).containsExactly("non-transactional-table:shop");
+        assertThat(notChecked()).contains("non-transactional-table:shop");
     }
 
     @Test
@@ -257,27 +258,35 @@ class StatementRisksIT extends StatementRisksFixture {
     }
 
     @Test
-    void aHiddenWriteIsRefusedAfterTheServersWarningUntilTheTableIsConverted() throws Exception {
+    void withOneDatabaseSuchATableIsRefusedOnlyUnderALock() throws Exception {
         assumeNoUndo();
         administer("create table history (id int primary key) engine=MyISAM");
-        start(RiskPolicy.REFUSE);
-        execute(DYNAMIC_WRITE);
+        startWithOneDatabase(RiskPolicy.REFUSE);
         transactions.begin();
-        execute("call logs(1)");
-        transactions.rollback();
-        assertThat(risks()).containsExactly("non-transactional-table:shop");
-
-        transactions.begin();
-        execute(WRITE);
-        assertThatThrownBy(() -> execute("call logs(2)")).hasCauseInstanceOf(RiskRefusedException.class);
-        transactions.rollback();
-        assertThat(rows("history")).isOne();
-
-        execute("alter table history engine=InnoDB");
-        transactions.begin();
-        execute("call logs(2)");
+        execute(WRITE_HISTORY);
         transactions.commit();
         assertThat(risks()).isEmpty();
+
+        DistributedLock lock = nemcon.locks().lock("history");
+        lock.lock();
+        assertEachIsRefused("delete from history");
+        lock.unlock();
+        assertThat(rows("history")).isOne();
+    }
+
+    @Test
+    void springsSequenceTableIsNoRisk() throws Exception {
+        assumeNoUndo();
+        administer("create table item_seq (id int not null) engine=MyISAM");
+        administer("insert into item_seq values (0)");
+        start(RiskPolicy.REFUSE);
+        transactions.begin();
+        execute("update item_seq set id = last_insert_id(id + 1) limit 1");
+        transactions.rollback();
+
+        assertThat(rows("item_seq where id = 1")).isOne();
+        assertThat(risks()).isEmpty();
+        assertThat(notChecked()).isEmpty();
     }
 
     @Test
@@ -321,20 +330,20 @@ class StatementRisksIT extends StatementRisksFixture {
     }
 
     @Test
-    void aSchemaChangeIsRefusedOnlyAfterAWrite() throws Exception {
+    void withOneDatabaseStatementsCommitAsWithoutNemcon() throws Exception {
         assumeLocalMode();
-        start(RiskPolicy.REFUSE);
+        startWithOneDatabase(RiskPolicy.REFUSE);
+        execute("create procedure saves() begin commit; end");
         transactions.begin();
-        execute("create table other (id int)");
-        execute("truncate table other");
-        execute("truncate table item");
         execute(WRITE);
-        assertThat(risks()).isEmpty();
+        execute("call saves()");
+        execute("insert into item values (2)");
+        execute("create table other (id int)");
+        transactions.commit();
 
-        assertThatThrownBy(() -> execute("drop table other")).hasCauseInstanceOf(RiskRefusedException.class);
-        assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
-        assertThat(rows("item")).isZero();
-        assertThat(risks()).containsExactly(RiskKind.IMPLICIT_COMMIT.id() + ":shop");
+        assertThat(rows("item")).isEqualTo(2);
+        assertThat(risks()).isEmpty();
+        assertThat(notChecked()).isEmpty();
     }
 
     @Test
@@ -353,22 +362,20 @@ class StatementRisksIT extends StatementRisksFixture {
     }
 
     @Test
-    void aHiddenCommitIsCompletedOnceAndThenRefused() throws Exception {
+    void aHiddenCommitIsCompletedAndListedEachTime() throws Exception {
         assumeLocalMode();
         administer("create procedure saves() begin commit; end");
         administer("create procedure hides() begin set @sql = 'call saves()'; prepare s from @sql; execute s; end");
         start(RiskPolicy.REFUSE);
-        transactions.begin();
-        execute("call hides()");
-        execute(WRITE);
-        transactions.commit();
-        assertThat(risks()).containsExactly("implicit-commit:shop");
+        for (int id = 1; id <= 2; id++) {
+            transactions.begin();
+            execute("call hides()");
+            execute("insert into item values (" + id + ")");
+            transactions.commit();
+        }
 
-        transactions.begin();
-        execute("delete from item");
-        assertThatThrownBy(() -> execute("call hides()")).hasCauseInstanceOf(RiskRefusedException.class);
-        transactions.rollback();
-        assertThat(rows("item")).isOne();
+        assertThat(rows("item")).isEqualTo(2);
+        assertThat(notChecked()).contains("implicit-commit:shop");
     }
 
     private void assumeNoUndo() {

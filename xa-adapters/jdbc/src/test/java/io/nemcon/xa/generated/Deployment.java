@@ -51,8 +51,10 @@ final class Deployment implements AutoCloseable {
             opened.push(pool.get().closer());
             initialState = idleStates().get(0);
         }
-        nemcon = closeLater(
-                Nemcon.open(NemconConfig.embedded(ledgers.resolve(tested.name)).decidedBy(setup.decidedBy())));
+        // A step calls a procedure that commits, to see what the transaction is told then.
+        nemcon = closeLater(Nemcon.open(NemconConfig.embedded(ledgers.resolve(tested.name))
+                .decidedBy(setup.decidedBy())
+                .acceptedRisks("implicit-commit")));
         testedSource = closeLater(declare(url).build());
         otherSource = closeLater(
                 builder(other).url(other.url).maximumPoolSize(1).examine(false).build());

@@ -29,6 +29,7 @@ class MariaDbCatalogOptionsIT {
                     .examine(false)
                     .build()) {
                 nemcon.userTransaction().begin();
+                nemcon.userTransaction().lock("history");
                 PlainSql.execute(shop, "insert into SHOP.HISTORY values (1)");
                 nemcon.userTransaction().commit();
 

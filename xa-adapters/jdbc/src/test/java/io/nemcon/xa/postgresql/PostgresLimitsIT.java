@@ -9,11 +9,11 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.testkit.TestPostgres;
 import org.junit.jupiter.api.Test;
 
-/** Demonstrates limits of two-phase commit that the manual documents. */
+/** How long two-phase commit keeps the locks of a branch, as the manual documents it. */
 class PostgresLimitsIT extends PostgresTest {
 
     @Test
-    void advisoryLockTakenInsideFunctionIsReleasedByReadOnlyVote() throws Exception {
+    void advisoryLockTakenInsideFunctionLastsUntilTheDecision() throws Exception {
         TestPostgres.execute(
                 url,
                 "create function guard() returns int language plpgsql as"
@@ -24,9 +24,23 @@ class PostgresLimitsIT extends PostgresTest {
         Branch branch = endWorkAndGetBranch(transaction);
         assertThat(isAdvisoryLockFree()).isFalse();
 
-        assertThat(branch.endReadOnly().vote()).isEqualTo(Vote.READ_ONLY);
+        assertThat(branch.endReadOnly().vote()).isEqualTo(Vote.YES);
+        assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
+        assertThat(isAdvisoryLockFree()).isFalse();
 
+        assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
         assertThat(isAdvisoryLockFree()).isTrue();
+        branch.release();
+    }
+
+    @Test
+    void aBranchWhoseFunctionTakesNoLockEndsBeforeTheDecision() throws Exception {
+        NemconDataSource orders = open("orders");
+        var transaction = transactions.begin();
+        query(orders, "select random()");
+        Branch branch = endWorkAndGetBranch(transaction);
+
+        assertThat(branch.endReadOnly().vote()).isEqualTo(Vote.READ_ONLY);
         branch.release();
     }
 

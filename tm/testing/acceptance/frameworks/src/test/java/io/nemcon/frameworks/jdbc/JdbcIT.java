@@ -106,7 +106,7 @@ class JdbcIT {
     }
 
     @Test
-    void endingTheTransactionOnAConnectionIsRefusedInWordsAndHarmsNothing() throws Exception {
+    void endingTheTransactionOnAConnectionIsRefusedAndSoIsTheCommitThatIgnoresThat() throws Exception {
         tx.begin();
         try (Connection connection = orders.getConnection()) {
             insert(connection);
@@ -121,9 +121,9 @@ class JdbcIT {
             assertThatThrownBy(() -> connection.createStatement().execute("commit"))
                     .hasMessageContaining("COMMIT is refused inside a transaction");
         }
-        tx.commit();
 
-        assertThat(databases.ordersCommitted()).isEqualTo(1);
+        assertThatThrownBy(tx::commit).isInstanceOf(RollbackException.class).hasMessageContaining("library-commit");
+        assertThat(databases.ordersCommitted()).isZero();
     }
 
     @Test
