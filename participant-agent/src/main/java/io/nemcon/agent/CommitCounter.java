@@ -91,11 +91,12 @@ final class CommitCounter {
             return TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1;
         }
         try {
-            CounterRow.Progress progress = row.stepAndReport(database, needsStep(), last);
+            CounterRow.Progress progress = row.stepAndReport(database, database.hasUncountedCommits(), last);
             if (progress == CounterRow.Progress.UNSUPPORTED && !atOnce) { // A new group may be raising its version.
                 giveUp();
             } else if (progress == CounterRow.Progress.COUNTED && unsupported) {
-                withdrawRisk();
+                unsupported = false;
+                risks.withdraw(RISK, resource.value(), NO_COUNTERS);
             }
             failedRounds = 0;
         } catch (SQLException | GroupUnreachableException | RuntimeException failed) {
@@ -111,7 +112,7 @@ final class CommitCounter {
         if (last) {
             lastRound.complete(null);
         }
-        boolean more = !last && (row.hasUnreportedStep() || needsStep());
+        boolean more = !last && (row.hasUnreportedStep() || database.hasUncountedCommits());
         dueNanos = more ? nowNanos + intervalNanos : null;
         return more
                 ? Math.max(
@@ -129,21 +130,6 @@ final class CommitCounter {
         database.forgetCommits();
         unsupported = true;
         risks.reportResource(RISK, resource.value(), NO_COUNTERS);
-    }
-
-    /** While the risk stops all branches, steps are tried without commits, because only a step can end it. */
-    private boolean needsStep() {
-        return database.hasUncountedCommits() || (unsupported && risks.refuses(RISK, resource.value()));
-    }
-
-    /** Leaves the risk alone if it is listed for another cause. */
-    private void withdrawRisk() {
-        unsupported = false;
-        if (risks.list().stream()
-                .anyMatch(risk ->
-                        risk.subject().equals(resource.value()) && risk.detail().equals(NO_COUNTERS))) {
-            risks.withdraw(RISK, resource.value());
-        }
     }
 
     /** Begins the last step, so that {@link #close} need not wait for several databases in turn. Never blocks. */

@@ -59,6 +59,9 @@ public final class NemconDataSourceBuilder {
 
     private static final String NOT_STARTED = "its data source could not be started";
 
+    /** The driver behind such a URL starts a container, which ends with this process. */
+    private static final String TESTCONTAINERS_URL = "jdbc:tc:";
+
     private final Enlister enlister;
     private final RecoveryRegistrar registrar;
     private final ResourceName name;
@@ -323,7 +326,8 @@ public final class NemconDataSourceBuilder {
      *
      * @throws SQLException if the database does not answer or can't take part as configured; then nothing is
      *     registered, and nothing left open
-     * @throws RiskRefusedException if the database has a risk that the client refuses; nothing is left open either
+     * @throws RiskRefusedException if the client now has several resources, and refuses a risk of one of them; nothing
+     *     is left open either
      * @throws IllegalArgumentException if the driver's class is not there, or refuses a property
      * @throws IllegalStateException if there is no URL, or the agent already has a database of this name
      */
@@ -336,7 +340,7 @@ public final class NemconDataSourceBuilder {
         ConnectionPool pool = null;
         try {
             database = access.open(loginKnown, prefersTwoPhase, registrar.hasEmbeddedLedger());
-            found.requireUsable();
+            found.checkBeforeOpening();
             pool = access.openPool(database);
             return start(access, database, pool);
         } catch (RuntimeException | SQLException e) {
@@ -373,6 +377,9 @@ public final class NemconDataSourceBuilder {
             pool.readLoginFrom(hikari);
         }
         DatabaseAdapter adapter = loginKnown ? adapter(pool.url()) : null;
+        if (pool.url().startsWith(TESTCONTAINERS_URL)) {
+            properties.put(AdapterSettings.DISPOSABLE, "true");
+        }
         if (enlister.databasesDecide()) {
             properties.put(AdapterSettings.MAY_DECIDE, "true");
             if (onlyResource && registrar.hasEmbeddedLedger() && !needsTwoPhaseAlone(adapter)) {
@@ -432,14 +439,9 @@ public final class NemconDataSourceBuilder {
                 enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
         RecoverableResource recoverable = Databases.recoverable(database);
         if (recoverable instanceof AgentsCounters.Owner owner) {
-            CounterSteps steps = new CounterSteps(settings, admission.commits(), built.poolOfCounter());
-            try (Connection connection = pool.borrow()) {
-                steps.probeIfRefused(connection);
-            }
-            owner.counters().count(steps);
+            owner.counters().count(new CounterSteps(settings, admission.commits(), built.poolOfCounter()));
         }
-        found.requireUsable();
-        registrar.requireOnlyLedger(recoverable);
+        found.checkBeforeOpening();
         registrar.register(recoverable);
         registrar.onRetire(name, built::close);
         access.started();

@@ -2,17 +2,21 @@ package io.nemcon.xa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.fixtures.proxy.FaultProxy;
@@ -25,6 +29,7 @@ import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.Undo;
 import jakarta.transaction.RollbackException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,7 +38,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import javax.sql.XAConnection;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -70,19 +77,34 @@ class DatabaseRisksIT {
         return NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2);
     }
 
-    /** The start is refused, and nothing is registered. With the default policy it starts, and has only this risk. */
+    /** Opens a client that has another resource already. */
+    private Nemcon openBesideOther(RiskPolicy policy) {
+        Nemcon nemcon = Nemcon.open(config(policy));
+        RiskRegistry.of(nemcon.risks()).expectResource("other");
+        return nemcon;
+    }
+
+    /**
+     * Beside another resource the start is refused, and nothing is registered. With warnings it starts, and has only
+     * this risk. Alone it starts without a risk.
+     */
     private void assertRisk(RiskKind kind, String detail, UnaryOperator<NemconDataSourceBuilder> setUp)
             throws SQLException {
         assertRefused(kind, detail, setUp);
-        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.WARN));
+        try (Nemcon nemcon = openBesideOther(RiskPolicy.WARN);
                 NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
             assertThat(PlainSql.number(orders, "select 1")).isOne();
             assertThat(nemcon.risks().needingAttention()).extracting(Risk::kind).containsExactly(kind);
         }
+        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.REFUSE));
+                NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
+            assertThat(PlainSql.number(orders, "select 1")).isOne();
+            assertThat(nemcon.risks().needingAttention()).isEmpty();
+        }
     }
 
     private void assertRefused(RiskKind kind, String detail, UnaryOperator<NemconDataSourceBuilder> setUp) {
-        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.REFUSE))) {
+        try (Nemcon nemcon = openBesideOther(RiskPolicy.REFUSE)) {
             assertThatThrownBy(() -> setUp.apply(orders(nemcon)).build())
                     .isInstanceOf(RiskRefusedException.class)
                     .hasMessageContainingAll(kind.id() + ":orders", detail);
@@ -91,11 +113,29 @@ class DatabaseRisksIT {
     }
 
     private void assertNoRisk(UnaryOperator<NemconDataSourceBuilder> setUp) throws SQLException {
-        try (Nemcon nemcon = Nemcon.open(config(RiskPolicy.REFUSE));
+        try (Nemcon nemcon = openBesideOther(RiskPolicy.REFUSE);
                 NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
             assertThat(PlainSql.number(orders, "select 1")).isOne();
             assertThat(nemcon.risks().list()).isEmpty();
         }
+    }
+
+    private static void awaitNote(Nemcon nemcon, RiskKind kind, String detail) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(nemcon.risks().list()).anySatisfy(risk -> {
+                    assertThat(risk.key()).isEqualTo(kind.id() + ":orders");
+                    assertThat(risk.status()).isEqualTo(Risk.Status.NOTE);
+                    assertThat(risk.detail()).contains(detail);
+                }));
+    }
+
+    private String postgresWithoutFsync() throws SQLException {
+        String url = TestPostgres.createOwnerRole(keep(PostgresServer.builder()
+                .setting("fsync", "off")
+                .setting("max_prepared_transactions", "64")
+                .start()));
+        TestPostgres.execute(url, "create table item (id int primary key)");
+        return url;
     }
 
     private static String postgres() throws SQLException {
@@ -143,23 +183,64 @@ class DatabaseRisksIT {
     }
 
     @Test
-    void postgresWithoutSynchronousCommitsInEveryMode() throws Exception {
-        String url = postgres();
-        String unforced = url + "&options=-c%20synchronous_commit=off";
-        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced));
-        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced)
+    void postgresWithoutFsyncInEveryMode() throws Exception {
+        String url = postgresWithoutFsync();
+        assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url));
+        assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url)
                 .mode(Mode.LOCAL));
-        assertNoRisk(builder -> builder.url(unforced).onlyResource(true));
+        assertNoRisk(builder -> builder.url(url).property(AdapterSettings.DISPOSABLE, "true"));
         Undo.in(url, null, null).installAll();
-        assertRisk(RiskKind.UNFORCED_COMMITS, "synchronous_commit is off", builder -> builder.url(unforced)
+        assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url)
                 .mode(Mode.UNDO));
 
         Duration timeout = Duration.ofSeconds(5);
-        AdapterSettings settings = new AdapterSettings(
-                new ResourceName("orders"), unforced, null, null, Map.of(), timeout, timeout, false);
+        AdapterSettings settings =
+                new AdapterSettings(new ResourceName("orders"), url, null, null, Map.of(), timeout, timeout, false);
         assertThat(Doctor.examine(settings).findings())
                 .extracting(Finding::risk)
                 .contains(RiskKind.UNFORCED_COMMITS);
+    }
+
+    @Test
+    void theOnlyDatabaseNeedsNoFsyncUntilATransactionHasAnotherParticipant() throws Exception {
+        String url = postgresWithoutFsync();
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).build());
+        LockingTransaction transaction = nemcon.userTransaction();
+
+        transaction.begin();
+        PlainSql.execute(orders, "insert into item values (1)");
+        assertThatThrownBy(nemcon.propagation()::current).isInstanceOf(RiskRefusedException.class);
+        assertThatThrownBy(transaction::commit).isInstanceOf(RollbackException.class);
+
+        JdbcDataSource other = new JdbcDataSource();
+        other.setURL("jdbc:h2:mem:");
+        XAConnection enlisted = other.getXAConnection();
+        keep(enlisted::close);
+        enlisted.getConnection();
+        transaction.begin();
+        PlainSql.execute(orders, "insert into item values (2)");
+        nemcon.transactionManager().getTransaction().enlistResource(enlisted.getXAResource());
+        assertThatThrownBy(transaction::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasCauseInstanceOf(RiskRefusedException.class);
+
+        assertThatThrownBy(() -> stock(nemcon))
+                .isInstanceOf(RiskRefusedException.class)
+                .hasMessageContaining("unforced-commits:orders");
+
+        transaction.begin();
+        transaction.lock("item");
+        PlainSql.execute(orders, "insert into item values (3)");
+        transaction.commit();
+        assertThat(PlainSql.number(orders, "select sum(id) from item")).isEqualTo(3);
+    }
+
+    @Test
+    void postgresWithoutSynchronousCommitsIsNoRiskBecauseVotesAndDecisionsAreForced() throws Exception {
+        String url = postgres() + "&options=-c%20synchronous_commit=off";
+        assertNoRisk(builder -> builder.url(url));
+        assertNoRisk(builder -> builder.url(url).mode(Mode.LOCAL));
     }
 
     @Test
@@ -172,19 +253,43 @@ class DatabaseRisksIT {
                 .mode(Mode.LOCAL));
 
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource stock = stock(nemcon);
         assertThatThrownBy(() -> orders(nemcon).url(url).build()).isInstanceOf(RiskRefusedException.class);
         fix.close();
-        insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock(nemcon), 1);
+        insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock, 1);
         assertThat(nemcon.risks().list()).isEmpty();
     }
 
     @Test
-    void h2FileThatDecidesWithADelay() throws Exception {
+    void anH2FileHasItsDecisionWhenTheCommitReturns() throws Exception {
         String url = "jdbc:h2:" + folder.resolve("orders");
-        assertRisk(RiskKind.UNFORCED_COMMITS, ";WRITE_DELAY=0", builder -> builder.url(url)
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).mode(Mode.LOCAL).build());
+        NemconDataSource stock = stock(nemcon);
+        PlainSql.execute(orders, "create table item (id int primary key)");
+        String delay = "select max(setting_value) from information_schema.settings where setting_name = 'WRITE_DELAY'";
+        assertThat(PlainSql.text(orders, delay)).isEqualTo("500");
+
+        insertInBoth(nemcon, orders, stock, 1);
+        Files.copy(folder.resolve("orders.mv.db"), folder.resolve("crashed.mv.db"));
+
+        JdbcDataSource crashed = new JdbcDataSource();
+        crashed.setURL("jdbc:h2:" + folder.resolve("crashed"));
+        assertThat(PlainSql.number(crashed, "select count(*) from item")).isOne();
+        assertThat(PlainSql.text(orders, delay)).isEqualTo("0");
+        assertThat(nemcon.risks().list()).isEmpty();
+    }
+
+    @Test
+    void anH2FileWhoseUserMayNotSwitchTheDelayOff() throws Exception {
+        JdbcDataSource owner = new JdbcDataSource();
+        owner.setURL("jdbc:h2:" + folder.resolve("orders"));
+        PlainSql.execute(owner, "create user app password ''");
+        PlainSql.execute(owner, "grant alter any schema to app");
+
+        assertRisk(RiskKind.UNFORCED_COMMITS, "ALTER USER APP ADMIN TRUE", builder -> builder.url(owner.getURL())
+                .user("app")
                 .mode(Mode.LOCAL));
-        assertNoRisk(builder -> builder.url(url).onlyResource(true));
-        assertNoRisk(builder -> builder.url(url + ";WRITE_DELAY=0").mode(Mode.LOCAL));
     }
 
     @Test
@@ -204,39 +309,48 @@ class DatabaseRisksIT {
         String url = postgres();
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource orders = keep(orders(nemcon).url(url).build());
-        assertThatThrownBy(() -> orders(nemcon)
-                        .url(url + "&options=-c%20synchronous_commit=off")
-                        .build())
-                .hasMessageContaining("registered already");
+        String unforced = postgresWithoutFsync();
+        assertThatThrownBy(() -> orders(nemcon).url(unforced).build()).hasMessageContaining("registered already");
 
         insertInBoth(nemcon, orders, stock(nemcon), 1);
         assertThat(nemcon.risks().list()).isEmpty();
     }
 
     @Test
-    void aLastResourceThatGetsAStandbyDecidesNothingUntilThatIsGone() throws Exception {
+    void aLastResourceWithAStandbyIsANoteUntilThatIsGone() throws Exception {
         String url = postgres();
-        String addStandby = "select pg_create_physical_replication_slot('risks')";
         AutoCloseable dropStandby = keep(() -> TestPostgres.executeAsSuperuser(
                 url, "select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = 'risks'"));
-        TestPostgres.executeAsSuperuser(url, addStandby);
-        assertRisk(RiskKind.UNSAFE_LAST_RESOURCE, "asynchronous standby", builder -> builder.url(url)
-                .mode(Mode.LOCAL));
+        TestPostgres.executeAsSuperuser(url, "select pg_create_physical_replication_slot('risks')");
         assertNoRisk(builder -> builder.url(url));
-        dropStandby.close();
 
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource orders = keep(orders(nemcon).url(url).mode(Mode.LOCAL).build());
         NemconDataSource stock = stock(nemcon);
-        TestPostgres.executeAsSuperuser(url, addStandby);
-        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 1))
-                .isInstanceOf(RollbackException.class)
-                .hasMessageContaining(RiskKind.UNSAFE_LAST_RESOURCE.id());
-        assertThat(PlainSql.number(orders, "select count(*) from item")).isZero();
-        assertThat(PlainSql.number(stock, "select count(*) from item")).isZero();
+        awaitNote(nemcon, RiskKind.UNSAFE_LAST_RESOURCE, "asynchronous standby");
+        insertInBoth(nemcon, orders, stock, 0);
 
         dropStandby.close();
-        await().ignoreExceptions().untilAsserted(() -> insertInBoth(nemcon, orders, stock, 1));
+        AtomicInteger ids = new AtomicInteger();
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            insertInBoth(nemcon, orders, stock, ids.incrementAndGet());
+            assertThat(nemcon.risks().list()).isEmpty();
+        });
+    }
+
+    @Test
+    void theGroupDecidesForAManagedPostgresWhoseStandbyDoesNotShow() throws Exception {
+        String url = postgres();
+        keep(() -> TestPostgres.executeAsSuperuser(url, "drop role if exists rds_superuser"));
+        TestPostgres.executeAsSuperuser(url, "create role rds_superuser");
+        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource orders = keep(orders(nemcon).url(url).build());
+
+        insertInBoth(nemcon, orders, stock(nemcon), 1);
+
+        assertThat(PlainSql.number(orders, "select count(*) from pg_tables where tablename = 'nemcon_decision'"))
+                .isZero();
+        assertThat(PlainSql.number(orders, "select count(*) from item")).isOne();
         assertThat(nemcon.risks().list()).isEmpty();
     }
 
@@ -283,8 +397,9 @@ class DatabaseRisksIT {
     @Test
     void aRefusalIsNoReasonToFallBackToLocalMode() throws Exception {
         PGSimpleDataSource given = new PGSimpleDataSource();
-        given.setURL(postgres() + "&options=-c%20synchronous_commit=off");
-        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        String url = postgresWithoutFsync();
+        given.setURL(url);
+        Nemcon nemcon = keep(openBesideOther(RiskPolicy.REFUSE));
 
         assertThatThrownBy(() -> orders(nemcon)
                         .dataSource(given)
@@ -293,78 +408,64 @@ class DatabaseRisksIT {
                 .isInstanceOf(RiskRefusedException.class);
         assertThat(nemcon.risks().list()).extracting(Risk::kind).containsExactly(RiskKind.UNFORCED_COMMITS);
         await().until(() -> TestPostgres.selectValue(
-                        given.getURL() + "&user=" + TestPostgres.OWNER,
+                        url,
                         "select count(*) from pg_stat_activity where datname = current_database() and backend_type = 'client backend'")
                 .equals("1"));
     }
 
     @Test
-    void mySqlThatLogsStatements() throws Exception {
-        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
-        keep(() -> TestMySql.execute("set global binlog_format = 'ROW'"));
-        TestMySql.execute("set global binlog_format = 'MIXED'");
-        assertRisk(RiskKind.UNSAFE_REPLICATION, "binlog_format is not ROW", setUp);
+    void mySqlThatLogsStatementsOnceAReplicaIsConnected() throws Exception {
+        InnoDbServer primary = keep(InnoDbServer.startMySql("--binlog-format=MIXED"));
+        primary.execute(
+                "create database " + DATABASE,
+                "create user app",
+                "grant all on " + DATABASE + ".* to app",
+                "grant xa_recover_admin on *.* to app");
+        String url = primary.url(DATABASE);
+        assertNoRisk(builder -> builder.url(url));
+        try (Nemcon nemcon = openBesideOther(RiskPolicy.REFUSE);
+                NemconDataSource orders =
+                        orders(nemcon).url(url.replace("user=root", "user=app")).build()) {
+            assertThat(PlainSql.number(orders, "select 1")).isOne();
+            assertThat(nemcon.risks().list())
+                    .extracting(Risk::kind, Risk::status)
+                    .containsExactly(tuple(RiskKind.UNSAFE_REPLICATION, Risk.Status.NOT_CHECKED));
+        }
+
+        keep(primary.startReplica());
+        await().until(() -> !"0"
+                .equals(TestMariaDb.selectValue(
+                        url, "select count(*) from information_schema.processlist where command like 'Binlog Dump%'")));
+        assertRisk(RiskKind.UNSAFE_REPLICATION, "binlog_format is not ROW", builder -> builder.url(url));
     }
 
     @Test
-    void aUserWhoMayNotCreateTheTableOfCommitMarkers() throws Exception {
-        UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
-        TestMySql.execute("revoke create on " + DATABASE + ".* from " + TestMySql.USER);
-        assertRisk(RiskKind.MISSING_COMMIT_MARKERS, "CREATE TABLE", setUp);
-        assertRefused(RiskKind.UNNOTICED_RESTORE, "nemcon_counter", builder -> setUp.apply(builder)
-                .mode(Mode.LOCAL));
-    }
-
-    @Test
-    void aPrivilegeForCommitMarkersThatIsLostAfterTheStart() throws Exception {
+    void aUserWhoMayNotCreateTheTableOfCommitMarkersGetsANote() throws Exception {
         UnaryOperator<NemconDataSourceBuilder> setUp = mySql();
         TestMySql.execute("create table " + DATABASE + ".item (id int primary key)");
+        TestMySql.execute("revoke create on " + DATABASE + ".* from " + TestMySql.USER);
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource orders = keep(setUp.apply(orders(nemcon)).build());
-        NemconDataSource stock = stock(nemcon);
-        TestMySql.execute("revoke create on " + DATABASE + ".* from " + TestMySql.USER);
+        awaitNote(nemcon, RiskKind.MISSING_COMMIT_MARKERS, "CREATE TABLE");
 
-        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 1))
-                .hasMessageContaining(RiskKind.MISSING_COMMIT_MARKERS.id());
-        assertThat(PlainSql.number(orders, "select count(*) from item")).isZero();
+        insertInBoth(nemcon, orders, stock(nemcon), 1);
+
+        assertThat(PlainSql.number(orders, "select count(*) from item")).isOne();
     }
 
     @Test
-    void aUserWhoMayNotCreateTheCommitCounter() throws Exception {
+    void aUserWhoMayNotCreateTheCommitCounterGetsANote() throws Exception {
         String url = postgres();
         keep(() -> TestPostgres.execute(url, "grant create on database " + DATABASE + " to current_user"));
         TestPostgres.execute(url, "revoke create on database " + DATABASE + " from current_user");
-        assertRefused(RiskKind.UNNOTICED_RESTORE, "CREATE TABLE", builder -> builder.url(url));
-        assertNoRisk(
-                builder -> builder.url(url).pool(pool -> pool.setReadOnly(true)).examine(false));
-
-        Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.WARN)));
-        insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock(nemcon), 1);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(nemcon.risks().list())
-                        .extracting(Risk::key)
-                        .containsExactly("unnoticed-restore:orders"));
-    }
-
-    /** The counter is tried again only after a minute. */
-    @Test
-    void aCommitCounterThatIsRefusedAfterTheStartStopsBranchesUntilItWorks() throws Exception {
-        String url = postgres();
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource orders = keep(orders(nemcon).url(url).build());
         NemconDataSource stock = stock(nemcon);
-        AutoCloseable grant =
-                keep(() -> TestPostgres.execute(url, "grant create on database " + DATABASE + " to current_user"));
-        TestPostgres.execute(url, "revoke create on database " + DATABASE + " from current_user");
-        insertInBoth(nemcon, orders, stock, 1);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> !nemcon.risks().needingAttention().isEmpty());
 
-        assertThatThrownBy(() -> insertInBoth(nemcon, orders, stock, 2))
-                .hasMessageContaining(RiskKind.UNNOTICED_RESTORE.id());
-        grant.close();
-        await().atMost(Duration.ofMinutes(3)).until(() -> nemcon.risks().list().isEmpty());
+        insertInBoth(nemcon, orders, stock, 1);
+        awaitNote(nemcon, RiskKind.UNNOTICED_RESTORE, "CREATE TABLE");
         insertInBoth(nemcon, orders, stock, 2);
+
         assertThat(PlainSql.number(orders, "select count(*) from item")).isEqualTo(2);
     }
 
@@ -403,7 +504,7 @@ class DatabaseRisksIT {
 
     /** The servers are asked again only after a minute, so one test covers all modes. */
     @Test
-    void settingsThatChangeAfterTheStartStopBranchesUntilTheyAreCorrected() throws Exception {
+    void settingsThatChangeAfterTheStartStopCoordinatedTransactionsUntilTheyAreCorrected() throws Exception {
         String url = mariaDb();
         Undo.in(url, null, null).installAll();
         TestMariaDb.recreateDatabase("stock");
@@ -411,6 +512,7 @@ class DatabaseRisksIT {
         TestMySql.resetDatabase("listed");
         TestMariaDb.recreateDatabase("listed");
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
+        NemconDataSource other = inMemory(nemcon);
         NemconDataSourceBuilder listed = NemconDataSource.builder(nemcon, "listed")
                 .url("jdbc:mariadb://127.0.0.1:" + TestMariaDb.port() + ",127.0.0.1:" + TestMySql.port()
                         + "/listed?user=root&allowPublicKeyRetrieval=true")
@@ -429,29 +531,29 @@ class DatabaseRisksIT {
         TestMySql.execute("set global read_only = off", "set global innodb_flush_log_at_trx_commit = 2");
         AutoCloseable restore = keep(() -> TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 1"));
         TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 2");
-        TestMariaDb.execute(url, "create procedure archive_items() insert into archive.item select id from item");
 
-        await().atMost(Duration.ofMinutes(2)).until(() -> countRefused(nemcon, sources) == sources.size());
+        await().atMost(Duration.ofMinutes(2)).until(() -> countRefused(nemcon, other, sources) == sources.size());
         assertThat(nemcon.risks().list())
                 .extracting(Risk::key)
                 .contains(
                         "several-servers:listed",
                         "unforced-commits:mysql",
                         "unforced-commits:orders",
-                        "unforced-commits:stock",
-                        "uncaptured-routine:orders");
+                        "unforced-commits:stock");
 
         restore.close();
-        TestMariaDb.execute(url, "drop procedure archive_items");
-        await().atMost(Duration.ofMinutes(1)).until(() -> countRefused(nemcon, sources) == 2);
+        await().atMost(Duration.ofMinutes(1)).until(() -> countRefused(nemcon, other, sources) == 2);
         assertThat(nemcon.risks().list()).extracting(Risk::subject).doesNotContain("orders", "stock");
     }
 
-    private static int countRefused(Nemcon nemcon, List<NemconDataSource> sources) throws Exception {
+    /** Uses each source in a transaction with a second database. */
+    private static int countRefused(Nemcon nemcon, NemconDataSource other, List<NemconDataSource> sources)
+            throws Exception {
         int refused = 0;
         for (NemconDataSource source : sources) {
             nemcon.userTransaction().begin();
             try {
+                PlainSql.number(other, "select 1");
                 PlainSql.number(source, "select 1");
             } catch (SQLException e) {
                 refused += e.getCause() instanceof RiskRefusedException ? 1 : 0;
@@ -462,16 +564,10 @@ class DatabaseRisksIT {
         return refused;
     }
 
-    @Test
-    void aRoutineThatWritesToAnotherDatabaseInUndoMode() throws Exception {
-        String url = mariaDb();
-        TestMariaDb.execute(url, "create procedure add_item() insert into item select id from archive.item");
-        Undo.in(url, null, null).installAll();
-        assertNoRisk(builder -> builder.url(url).mode(Mode.UNDO));
-
-        TestMariaDb.execute(url, "create procedure archive_items() insert into archive.item select id from item");
-        assertRisk(RiskKind.UNCAPTURED_ROUTINE, "archive_items writes to archive", builder -> builder.url(url)
-                .mode(Mode.UNDO));
+    private NemconDataSource inMemory(Nemcon nemcon) throws SQLException {
+        return keep(NemconDataSource.builder(nemcon, "memory")
+                .url("jdbc:h2:mem:risks")
+                .build());
     }
 
     @Test
@@ -497,7 +593,7 @@ class DatabaseRisksIT {
     }
 
     @Test
-    void aProxyThatAppearsAfterTheStartStopsBranches() throws Exception {
+    void aProxyThatAppearsAfterTheStartStopsCoordinatedTransactions() throws Exception {
         mariaDb();
         FaultProxy toMySql = keep(FaultProxy.start(TestMySql.port()));
         FaultProxy toMariaDb = keep(FaultProxy.start(TestMariaDb.port()));
@@ -506,24 +602,25 @@ class DatabaseRisksIT {
         NemconDataSourceBuilder stock =
                 NemconDataSource.builder(nemcon, "stock").url(TestMariaDb.url(DATABASE, toMariaDb.port()));
 
-        awaitRefusalBehindProxy(nemcon, orders, toMySql, TestMySql.selectValue("select version()"));
-        String version = TestMariaDb.selectValue(TestMariaDb.url("", TestMariaDb.port()), "select version()");
-        awaitRefusalBehindProxy(nemcon, stock, toMariaDb, (version.startsWith("10.") ? "5.5.5-" : "") + version);
+        NemconDataSource other = inMemory(nemcon);
+        NemconDataSource onMySql = keep(orders.maximumPoolSize(1).build());
+        NemconDataSource onMariaDb = keep(stock.maximumPoolSize(1).build());
 
-        assertThat(nemcon.risks().list())
-                .extracting(Risk::key)
-                .contains("database-proxy:orders", "database-proxy:stock");
+        awaitRefusalBehindProxy(nemcon, other, onMySql, toMySql, TestMySql.selectValue("select version()"));
+        String version = TestMariaDb.selectValue(TestMariaDb.url("", TestMariaDb.port()), "select version()");
+        awaitRefusalBehindProxy(
+                nemcon, other, onMariaDb, toMariaDb, (version.startsWith("10.") ? "5.5.5-" : "") + version);
     }
 
     /** It may take several attempts, because the agent's connection can get the changed byte. */
-    private void awaitRefusalBehindProxy(
-            Nemcon nemcon, NemconDataSourceBuilder builder, FaultProxy proxy, String version) throws SQLException {
-        NemconDataSource source = keep(builder.maximumPoolSize(1).build());
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+    private static void awaitRefusalBehindProxy(
+            Nemcon nemcon, NemconDataSource other, NemconDataSource source, FaultProxy proxy, String version) {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             Connection old = source.getConnection();
             proxy.toClient().flipAfter(5 + version.length() + 2);
             source.unwrap(HikariDataSource.class).evictConnection(old);
-            return countRefused(nemcon, List.of(source)) == 1;
+            assertThat(countRefused(nemcon, other, List.of(source))).isOne();
+            assertThat(nemcon.risks().list()).extracting(Risk::key).contains("database-proxy:" + source.name());
         });
     }
 }

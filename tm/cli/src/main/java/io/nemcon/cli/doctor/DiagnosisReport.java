@@ -30,7 +30,7 @@ final class DiagnosisReport {
             }
             RiskKind risk = one.risk();
             if (risk != null) {
-                out.printf("%-8s %-30s %s%n", "", "", "risk: " + risk.id());
+                out.printf("%-8s %-30s %s%n", "", "", (risk.isNote() ? "note: " : "risk: ") + risk.id());
             }
         }
         out.println();

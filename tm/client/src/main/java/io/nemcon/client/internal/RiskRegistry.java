@@ -35,8 +35,8 @@ public final class RiskRegistry implements Risks {
     private final RiskLog log = new RiskLog(this);
     private final WriteChecks writes = new WriteChecks(this);
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    /** The refused risks that stop new branches, by resource. */
-    private final Map<String, Map<RiskKind, Risk>> blocking = new ConcurrentHashMap<>();
+    /** The details of the risks that stop a resource's coordinated transactions, by resource. Not all are listed. */
+    private final Map<String, Map<RiskKind, String>> ofResources = new ConcurrentHashMap<>();
     /** The names of the databases and brokers that transactions can use. */
     private final Set<String> resources = ConcurrentHashMap.newKeySet();
     /** Replaced under the lock, and never changed. */
@@ -77,7 +77,9 @@ public final class RiskRegistry implements Risks {
 
     /** Counts a database or broker that transactions can use, until it is {@linkplain #resourceClosed closed}. */
     public void expectResource(String resource) {
-        resources.add(resource);
+        if (resources.add(resource) && hasSeveralResources()) {
+            resources.forEach(this::reportAllOf);
+        }
     }
 
     /** Whether the application has more than one database or broker that transactions can use. Cheap. */
@@ -129,25 +131,65 @@ public final class RiskRegistry implements Risks {
     }
 
     /**
-     * Records a risk of a resource that is in use, as a check in the background finds it. If it is refused, the
-     * resource gets no new branch until the risk is {@linkplain #withdraw withdrawn}. Recovery goes on.
+     * Records a risk that matters only when a resource's transactions are coordinated. Unless it is a note, it is
+     * listed only when the application has several resources, or has begun such a transaction. If it is refused, it stops
+     * those transactions until it is {@linkplain #withdraw withdrawn}. Recovery and plain transactions go on.
      */
     public void reportResource(RiskKind kind, String resource, String detail) {
-        Risk risk = report(kind, resource, detail);
-        if (risk.status() == Status.REFUSED) {
-            blocking.computeIfAbsent(resource, name -> new ConcurrentHashMap<>())
-                    .put(kind, risk);
+        if (!kind.isNote()) {
+            ofResources
+                    .computeIfAbsent(resource, name -> new ConcurrentHashMap<>())
+                    .putIfAbsent(kind, detail);
+        }
+        if (kind.isNote() || hasSeveralResources()) {
+            report(kind, resource, detail);
         }
     }
 
-    /** Throws if a refused risk of this resource stops its new branches. Cheap. */
-    public void requireUsable(String resource) throws SQLException {
-        Map<RiskKind, Risk> refused = blocking.get(resource);
-        Risk first =
-                refused == null ? null : refused.values().stream().findFirst().orElse(null);
-        if (first != null) {
-            throw refusalOfStatement(first);
+    /**
+     * Checks a resource that is about to be opened beside another one. The second resource has the first one checked too.
+     *
+     * @throws RiskRefusedException if a risk of {@link #reportResource} is refused
+     */
+    public void checkBeforeOpening(String resource) {
+        List<String> others =
+                resources.stream().filter(other -> !other.equals(resource)).toList();
+        if (others.size() == 1) {
+            checkAllOf(others.get(0));
         }
+        if (!others.isEmpty()) {
+            checkAllOf(resource);
+        }
+    }
+
+    private void checkAllOf(String resource) {
+        risksOf(resource).forEach((kind, detail) -> check(kind, resource, detail));
+    }
+
+    private void reportAllOf(String resource) {
+        risksOf(resource).forEach((kind, detail) -> report(kind, resource, detail));
+    }
+
+    /**
+     * Returns the refused risk that keeps a coordinated transaction from using this resource; null if there is none.
+     * Cheap.
+     *
+     * @param alone whether only a lock coordinates the transaction, so that a crash can only lose all of it
+     */
+    public @Nullable Risk refusalOfResource(String resource, boolean alone) {
+        for (Map.Entry<RiskKind, String> found : risksOf(resource).entrySet()) {
+            if (!(alone && found.getKey() == RiskKind.UNFORCED_COMMITS)) {
+                Risk risk = report(found.getKey(), resource, found.getValue());
+                if (risk.status() == Status.REFUSED) {
+                    return risk;
+                }
+            }
+        }
+        return null;
+    }
+
+    private Map<RiskKind, String> risksOf(String resource) {
+        return ofResources.getOrDefault(resource, Map.of());
     }
 
     /**
@@ -177,9 +219,9 @@ public final class RiskRegistry implements Risks {
 
     /** Removes a risk, because a check has shown that it no longer exists. Cheap if it is not listed. */
     public void withdraw(RiskKind kind, String subject) {
-        Map<RiskKind, Risk> refused = blocking.get(subject);
-        if (refused != null) {
-            refused.remove(kind);
+        Map<RiskKind, String> ofResource = ofResources.get(subject);
+        if (ofResource != null) {
+            ofResource.remove(kind);
         }
         Key key = new Key(kind, subject);
         if (!risks.containsKey(key)) {
@@ -197,9 +239,19 @@ public final class RiskRegistry implements Risks {
         }
     }
 
+    /** Removes a risk that can have several causes, unless it is known for another one than this detail names. */
+    public void withdraw(RiskKind kind, String subject, String detail) {
+        Risk listed = risks.get(new Key(kind, subject));
+        String known = risksOf(subject).getOrDefault(kind, listed == null ? null : listed.detail());
+        if (detail.equals(known)) {
+            withdraw(kind, subject);
+        }
+    }
+
     /** Removes the risks of a resource that this process no longer uses. */
     public void resourceClosed(String resource) {
         resources.remove(resource);
+        ofResources.remove(resource);
         log.resourceClosed(resource);
         for (Risk risk : list()) {
             if (risk.subject().equals(resource) || risk.subject().startsWith(resource + ":")) {
@@ -224,7 +276,8 @@ public final class RiskRegistry implements Risks {
         return null;
     }
 
-    private static SQLException refusalOfStatement(Risk risk) {
+    /** Returns the exception for a JDBC call that this risk stops. */
+    public static SQLException refusalOfStatement(Risk risk) {
         return new SQLNonTransientException(risk.message(), "25000", new RiskRefusedException(risk));
     }
 

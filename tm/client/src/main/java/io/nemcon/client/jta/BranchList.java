@@ -232,6 +232,11 @@ final class BranchList {
         spansServices = true;
     }
 
+    /** Whether the transaction has a second branch, or other processes may take part. */
+    synchronized boolean hasSeveralParticipants() {
+        return spansServices || branches.size() > 1;
+    }
+
     private String cannotSpanServicesMessage(Enlistment local) {
         return "tx " + gtrid + ": " + local.describe() + " can't be prepared, so it can't be part of a transaction that"
                 + " spans services: call the service outside the transaction, or use a mode that can be prepared"

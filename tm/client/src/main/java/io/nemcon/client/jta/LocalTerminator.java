@@ -59,6 +59,7 @@ final class LocalTerminator implements Terminator {
     public Told commit() {
         parts.synchronizations()
                 .runBeforeCompletion(transaction, lifecycle, parts.environment().threadTransactions());
+        transaction.refuseUnsafeResources(); // A lock or an XAResource may have come after the last database.
         if (!lifecycle.startCompletion()) {
             Told result = lifecycle.awaitResult(); // Another thread has taken over to roll back.
             runAfterCompletion();

@@ -6,10 +6,13 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.context.TransactionContext;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.metrics.TransactionMetrics;
+import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.client.session.TransactionSlot;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.BranchId;
@@ -172,9 +175,14 @@ public class NemconTransaction implements Transaction {
      * Returns the context with which other processes can join this transaction.
      *
      * @throws IllegalStateException if its commit or rollback has begun, or if one of its branches cannot be prepared
+     * @throws RiskRefusedException if a risk of one of its resources is refused
      */
     TransactionContext propagate() {
         branches.requireTwoPhaseBranches();
+        Risk unsafe = refuseUnsafeResources();
+        if (unsafe != null) {
+            throw new RiskRefusedException(unsafe);
+        }
         TransactionContext context = joinKey().toSend();
         // Set before the check, because the completing thread reads it once completion has begun.
         propagated = true;
@@ -380,8 +388,8 @@ public class NemconTransaction implements Transaction {
     /** Returns the branch of this resource, and opens it if there is none. */
     Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
         context.requireActive();
-        if (!hasBranchOf(resource)) {
-            environment.risks().requireUsable(resource.value());
+        boolean isNew = !hasBranchOf(resource);
+        if (isNew) {
             checkNotWrittenByUnnamedService(resource);
         }
         Branch branch;
@@ -395,12 +403,41 @@ public class NemconTransaction implements Transaction {
             }
             throw refused;
         }
+        Risk unsafe = isNew ? refuseUnsafeResources() : null;
+        if (unsafe != null) {
+            throw RiskRegistry.refusalOfStatement(unsafe);
+        }
         terminator.checkLocksBeforeWork();
         TransactionControl current = control;
         if (current != null) {
             current.onBranchEnlisted(branch);
         }
         return branch;
+    }
+
+    /** Whether it has a second resource, a service or a lock. The calling thread's locks count. */
+    private boolean isCoordinated() {
+        return branches.hasSeveralParticipants() || terminator.dependsOnOthers();
+    }
+
+    /**
+     * Marks a coordinated transaction for rollback if a risk of one of its resources is refused, and returns that risk;
+     * otherwise null.
+     */
+    @Nullable
+    Risk refuseUnsafeResources() {
+        if (!isCoordinated()) {
+            return null;
+        }
+        boolean alone = !branches.hasSeveralParticipants();
+        for (Enlistment branch : branches.all()) {
+            Risk risk = environment.risks().refusalOfResource(branch.resource().value(), alone);
+            if (risk != null) {
+                context.setRollbackOnly(risk.message(), new RiskRefusedException(risk));
+                return risk;
+            }
+        }
+        return null;
     }
 
     void setWrittenByUnnamedServices(List<ResourceName> resources) {

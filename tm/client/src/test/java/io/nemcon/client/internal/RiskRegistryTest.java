@@ -11,7 +11,6 @@ import io.nemcon.client.risk.Risk.Status;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -83,15 +82,46 @@ class RiskRegistryTest {
     }
 
     @Test
-    void aRefusedRiskOfAResourceStopsItUntilTheRiskIsWithdrawn() {
+    void aRiskOfTheOnlyResourceIsNotListedUntilItStopsATransactionWithOthers() {
         RiskRegistry risks = refusing();
         risks.reportResource(DISK, "orders", "fsync is off");
-
-        assertThatThrownBy(() -> risks.requireUsable("orders")).isInstanceOf(SQLException.class);
-        assertThatCode(() -> risks.requireUsable("stock")).doesNotThrowAnyException();
-        risks.withdraw(DISK, "orders");
-        assertThatCode(() -> risks.requireUsable("orders")).doesNotThrowAnyException();
+        risks.checkBeforeOpening("orders");
+        risks.expectResource("orders");
+        assertThat(risks.refusalOfResource("orders", true)).isNull();
         assertThat(risks.list()).isEmpty();
+
+        assertThat(risks.refusalOfResource("orders", false))
+                .isEqualTo(risks.refused(DISK, "orders"))
+                .isNotNull();
+        assertThat(risks.refusalOfResource("orders", true)).isNull();
+        assertThat(risks.refusalOfResource("stock", false)).isNull();
+
+        risks.withdraw(DISK, "orders");
+        assertThat(risks.refusalOfResource("orders", false)).isNull();
+        assertThat(risks.list()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders", "stock"})
+    void theSecondResourceIsRefusedForARiskOfEither(String unsafe) {
+        RiskRegistry risks = refusing();
+        risks.expectResource("orders");
+        risks.reportResource(DISK, unsafe, "fsync is off");
+
+        assertThatThrownBy(() -> risks.checkBeforeOpening("stock"))
+                .isInstanceOf(RiskRefusedException.class)
+                .hasMessageContaining(DISK.id() + ":" + unsafe);
+    }
+
+    @Test
+    void aThirdResourceIsNotRefusedForARiskThatAnotherOneHasGotSinceTheStart() {
+        RiskRegistry risks = refusing();
+        risks.expectResource("orders");
+        risks.expectResource("stock");
+        risks.reportResource(DISK, "orders", "fsync is off");
+
+        assertThatCode(() -> risks.checkBeforeOpening("tenant")).doesNotThrowAnyException();
+        assertThat(risks.list()).extracting(Risk::status).containsExactly(Status.REFUSED);
     }
 
     @Test

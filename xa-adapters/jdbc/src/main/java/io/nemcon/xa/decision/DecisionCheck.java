@@ -22,6 +22,10 @@ public final class DecisionCheck {
     /** How that finding begins for a database that can neither prepare nor decide. */
     public static final String NO_DATABASE = "no database";
 
+    private static final String MUST_DECIDE = "this database (last resource commit), because it can't prepare. That is"
+            + " weaker than a decision by the group: while it is unreachable, transactions in doubt keep their locks in"
+            + " the other databases. ";
+
     private DecisionCheck() {}
 
     /**
@@ -76,13 +80,7 @@ public final class DecisionCheck {
 
     static Finding checkLastResourceUse(ServerState state, boolean mustBeLastResource) {
         if (mustBeLastResource) {
-            return Finding.note(
-                            DECIDED_BY_CHECK_NAME,
-                            ("this database (last resource commit), because it can't prepare. That is weaker than a decision by"
-                                            + " the group: while it is unreachable, transactions in doubt keep their locks in"
-                                            + " the other databases. " + state.riskDescription())
-                                    .strip(),
-                            "")
+            return Finding.note(DECIDED_BY_CHECK_NAME, (MUST_DECIDE + state.riskDescription()).strip(), "")
                     .withRisk(state.risk());
         }
         return state.unsuitableReason().isEmpty()
@@ -92,6 +90,11 @@ public final class DecisionCheck {
                                 + " reached directly and forces its commits to disk. If a transaction uses several"
                                 + " such databases, only one of them is the last resource")
                 : notLastResourceFinding(state.unsuitableReason());
+    }
+
+    /** Returns the {@linkplain ServerState#riskDescription description} in a finding that has a risk. */
+    static String riskDescriptionIn(Finding decidedBy) {
+        return decidedBy.words().replace(MUST_DECIDE, "");
     }
 
     /** Returns the finding for a database that is not used as the last resource, for the given reason. */

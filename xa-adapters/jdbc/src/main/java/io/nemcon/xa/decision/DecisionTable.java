@@ -140,6 +140,9 @@ public class DecisionTable {
                 "A crash can lose the last decisions if the database does not force each commit to disk.");
     }
 
+    /** Has the server write each commit at once, where it does not by default and this user may change that. */
+    protected void forceCommits(Connection connection) throws SQLException {}
+
     /** Throws if the server is a replica, even one that would let this user write. */
     protected void requirePrimary(Connection connection) throws SQLException {}
 

@@ -202,14 +202,11 @@ public final class Decisions implements AutoCloseable {
         lastLoggedMessage = decidedBy.words();
         RiskKind kind = decidedBy.risk();
         if (kind != null) {
-            reportedRisk = new ReportedRisk(kind, detailOf(decidedBy));
-            risks.report(kind, detailOf(decidedBy));
+            String detail = DecisionCheck.riskDescriptionIn(decidedBy);
+            reportedRisk = new ReportedRisk(kind, detail);
+            risks.report(kind, detail);
         }
         return decidedBy;
-    }
-
-    private static String detailOf(Finding decidedBy) {
-        return "transactions are decided by " + decidedBy.words();
     }
 
     /** Reports or withdraws the risk of a server that has to decide, and returns it if it is refused. */
@@ -221,7 +218,7 @@ public final class Decisions implements AutoCloseable {
             known = null;
         }
         if (known == null && kind != null) {
-            known = new ReportedRisk(kind, detailOf(DecisionCheck.checkLastResourceUse(state, true)));
+            known = new ReportedRisk(kind, state.riskDescription());
         }
         reportedRisk = known;
         return known == null ? Optional.empty() : risks.refusalOf(known.kind(), known.detail());
@@ -378,6 +375,7 @@ public final class Decisions implements AutoCloseable {
 
     /** Checks the server, creates the table if there is none, and writes the rows of this transaction's session. */
     private Readiness setUpSession(Connection open, Gtrid gtrid) throws SQLException {
+        table.forceCommits(open);
         ServerState state = table.queryServerState(open);
         Optional<String> unsuitable = evaluateUnsuitableReason(state);
         if (!mustBeLastResource && unsuitable.isPresent()) {

@@ -6,7 +6,6 @@ import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
-import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.internal.RiskCause;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
@@ -59,31 +58,14 @@ public final class CounterSteps implements CountedDatabase {
         this.unnoticedRestore = new RiskCause(settings, RiskKind.UNNOTICED_RESTORE);
     }
 
-    /**
-     * Finds out before the first commit whether this user may count commits, if it is refused that it may not. A pool
-     * of read-only connections commits nothing.
-     */
-    public void probeIfRefused(Connection pooled) throws SQLException {
-        if (!new DatabaseRisks(settings).refuses(RiskKind.UNNOTICED_RESTORE) || pooled.isReadOnly()) {
-            return;
-        }
-        boolean autoCommit = pooled.getAutoCommit();
-        pooled.setAutoCommit(true);
-        if (!table.mayLag(pooled)) {
-            table.probeQuietly(pooled).ifPresent(this::noteRefusal);
-        }
-        pooled.setAutoCommit(autoCommit);
-    }
-
     @Override
     public void start(Runnable listener) {
         watch.start(listener);
     }
 
-    /** While a refusal stops all branches, steps are tried without commits, because only a step can end it. */
     @Override
     public boolean hasUncountedCommits() {
-        return watch.commits.hasUncounted() || unnoticedRestore.isRefused();
+        return watch.commits.hasUncounted();
     }
 
     @Override

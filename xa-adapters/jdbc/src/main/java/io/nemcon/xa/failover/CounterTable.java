@@ -124,11 +124,6 @@ public class CounterTable {
         return obstacle(connection);
     }
 
-    /** Like {@link #probe}, but has no driver log an error if nothing is missing. */
-    protected Optional<String> probeQuietly(Connection connection) throws SQLException {
-        return probe(connection);
-    }
-
     /** Whether {@link #probe} also finds out if this user may create the table. */
     protected boolean probesCreation(Connection connection) throws SQLException {
         return false;

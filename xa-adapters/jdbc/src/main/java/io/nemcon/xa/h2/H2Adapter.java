@@ -16,7 +16,6 @@ import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
 import java.util.Properties;
 
 /** Adapter for H2: embedded, in memory or as a server. */
@@ -112,14 +111,7 @@ public final class H2Adapter
 
     @Override
     public String localLimits(String url) {
-        boolean delaysWrites = accepts(url)
-                && !url.startsWith("jdbc:h2:mem:")
-                && !url.toUpperCase(Locale.ROOT).contains(";WRITE_DELAY=0");
-        String writeDelayWarning = delaysWrites
-                ? "H2 writes a commit to its file half a second later: append ;WRITE_DELAY=0 to the URL, or killing"
-                        + " its process may lose a commit decision that the other databases have already applied."
-                : "";
-        return (writeDelayWarning + " " + H2Database.describeNetworkLimitations(url)).strip();
+        return H2Database.describeNetworkLimitations(url);
     }
 
     /** Its own undo log refuses a transaction that has written a table without guards. */

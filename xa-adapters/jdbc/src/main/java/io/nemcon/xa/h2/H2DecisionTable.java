@@ -14,14 +14,41 @@ final class H2DecisionTable extends QualifiedTable {
         super(connection, connection.getSchema());
     }
 
+    /** The setting lasts until the database is closed. */
+    @Override
+    protected void forceCommits(Connection connection) throws SQLException {
+        if (isFile(connection) && delaysWrites(connection) && isAdministrator(connection)) {
+            execute(connection, "SET WRITE_DELAY 0");
+        }
+    }
+
     @Override
     protected ServerState queryServerState(Connection connection) throws SQLException {
-        return H2Identity.queryString(connection, "SELECT DATABASE_PATH()") != null && delaysWrites(connection)
+        return isFile(connection) && delaysWrites(connection) && !isAdministrator(connection)
                 ? ServerState.ofUnforcedCommits(
                         "",
-                        "Killing H2's process can lose the last decisions, because it writes commits to its file only"
-                                + " after a delay: append ;WRITE_DELAY=0 to the URL.")
+                        "Killing H2's process can lose the last decisions, because it writes commits to its file after a"
+                                + " delay that only an administrator can switch off: run ALTER USER "
+                                + connection.getMetaData().getUserName() + " ADMIN TRUE.")
                 : super.queryServerState(connection);
+    }
+
+    private static boolean isFile(Connection connection) throws SQLException {
+        return H2Identity.queryString(connection, "SELECT DATABASE_PATH()") != null;
+    }
+
+    /** The columns have other names before H2 2.0. */
+    private static boolean isAdministrator(Connection connection) throws SQLException {
+        String user = H2Identity.queryString(connection, "SELECT CURRENT_USER");
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT * FROM INFORMATION_SCHEMA.USERS")) {
+            while (rows.next()) {
+                if (rows.getString(1).equalsIgnoreCase(user)) {
+                    return rows.getBoolean(2);
+                }
+            }
+        }
+        return false;
     }
 
     /** The columns have other names before H2 2.0. A stored value is listed first, and has no effect after a restart. */

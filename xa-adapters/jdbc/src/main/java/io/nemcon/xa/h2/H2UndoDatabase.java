@@ -95,10 +95,7 @@ final class H2UndoDatabase implements AdaptedDatabase {
     public String limits() {
         return settings.url().startsWith("jdbc:h2:mem:")
                 ? "An H2 database in memory dies with its process, and its undecided branches with it."
-                : ("H2 writes prepared branches to its file, but does not force them to disk: they survive a crash of"
-                                + " the process, but not a power failure. "
-                                + H2Database.describeNetworkLimitations(settings.url()))
-                        .strip();
+                : H2Database.describeNetworkLimitations(settings.url());
     }
 
     @Override

@@ -3,10 +3,8 @@ package io.nemcon.xa.internal;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
-import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,8 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The risks of one database, with its resource's name as their subject. Reporting one never throws, so that it stops
- * neither a fallback nor recovery: a refused risk stops new branches, and the builder asks for it before it registers
- * the database. Thread-safe.
+ * neither a fallback nor recovery; {@link RiskRegistry#reportResource} says what a refused one stops. Thread-safe.
  */
 public final class DatabaseRisks {
 
@@ -32,49 +29,49 @@ public final class DatabaseRisks {
     /** The kinds that every start of a data source looks for again. */
     private static final Set<RiskKind> OF_SERVERS = EnumSet.of(
             RiskKind.DATABASE_PROXY,
+            RiskKind.LOCAL_MODE_FALLBACK,
             RiskKind.MISSING_COMMIT_MARKERS,
             RiskKind.OUTDATED_TABLES,
             RiskKind.SEVERAL_SERVERS,
-            RiskKind.SHARED_EMBEDDED_LEDGER,
             RiskKind.UNCAPTURED_ROUTINE,
             RiskKind.UNFORCED_COMMITS,
             RiskKind.UNNOTICED_RESTORE,
             RiskKind.UNSAFE_LAST_RESOURCE,
             RiskKind.UNSAFE_REPLICATION);
 
+    /** What is looked for in the only resource, because a second one or a lock may still appear. */
+    private static final Set<RiskKind> OF_ONLY_RESOURCE =
+            EnumSet.of(RiskKind.DATABASE_PROXY, RiskKind.OUTDATED_TABLES, RiskKind.UNFORCED_COMMITS);
+
     private final RiskRegistry registry;
     private final String resource;
     private final boolean onlyResource;
     private final boolean inMemory;
+    private final boolean disposable;
 
     public DatabaseRisks(AdapterSettings settings) {
         this.registry = RiskRegistry.of(settings.risks());
         this.resource = settings.name().value();
         this.onlyResource = settings.isOnlyResource();
         this.inMemory = IN_MEMORY.matcher(settings.url()).matches();
+        this.disposable = inMemory || settings.isDisposable();
     }
 
-    /**
-     * Whether this database can have such a risk. The only resource has no other one to disagree with, and a database
-     * in memory does not outlive a crash.
-     */
+    /** Whether this database can have such a risk. The data of a disposable one need not outlive a crash. */
     public boolean applies(RiskKind kind) {
-        if (onlyResource) {
-            return kind == RiskKind.OUTDATED_TABLES || kind == RiskKind.DATABASE_PROXY;
-        }
-        return !(inMemory && kind.needsCrash());
+        return (!onlyResource || OF_ONLY_RESOURCE.contains(kind)) && !(disposable && kind.needsCrash());
     }
 
     public boolean isInMemory() {
         return inMemory;
     }
 
-    /** Whether such a risk would be refused. */
-    public boolean refuses(RiskKind kind) {
-        return applies(kind) && registry.refuses(kind, resource);
+    /** Whether such a risk has been found and refused. Cheap. */
+    public boolean isRefused(RiskKind kind) {
+        return registry.refused(kind, resource) != null;
     }
 
-    /** Reports a risk. If it is refused, the database gets no new branch until it is withdrawn. */
+    /** See {@link RiskRegistry#reportResource}. */
     public void report(RiskKind kind, String detail) {
         if (applies(kind)) {
             registry.reportResource(kind, resource, detail);
@@ -99,23 +96,19 @@ public final class DatabaseRisks {
         details.forEach(this::report);
     }
 
-    /** Reports a risk that stops no branch, and returns it if it is refused. The caller then stops what it concerns. */
+    /**
+     * Reports a risk of a commit beside other resources, and returns it if it is refused. The caller then stops that
+     * commit.
+     */
     public Optional<Risk> refusalOf(RiskKind kind, String detail) {
-        return applies(kind)
+        return applies(kind) && registry.hasSeveralResources()
                 ? Optional.of(registry.report(kind, resource, detail))
                         .filter(risk -> risk.status() == Risk.Status.REFUSED)
                 : Optional.empty();
     }
 
-    /** Reports a risk of the branch that is about to begin, and throws if it is refused. */
-    public void checkBranch(RiskKind kind, String detail) throws SQLException {
-        if (applies(kind)) {
-            registry.checkStatement(kind, resource, detail);
-        }
-    }
-
     public void notChecked(RiskKind kind, String reason) {
-        if (applies(kind)) {
+        if (applies(kind) && !onlyResource) {
             registry.notChecked(kind, resource, reason);
         }
     }
@@ -124,34 +117,24 @@ public final class DatabaseRisks {
         registry.withdraw(kind, resource);
     }
 
-    /** Withdraws a risk unless it is listed for another cause. */
+    /** Withdraws a risk unless it is known for another cause. */
     public void withdraw(RiskKind kind, String detail) {
-        if (listed().stream()
-                .anyMatch(risk -> risk.kind() == kind && risk.detail().equals(detail))) {
-            withdraw(kind);
-        }
+        registry.withdraw(kind, resource, detail);
     }
 
     /** Withdraws what a failed start has found, because its cause may have been removed since. */
     public void forgetFailedStart() {
-        for (Risk risk : listed()) {
-            boolean foundAgain = OF_SERVERS.contains(risk.kind())
-                    ? risk.needsAttention()
-                    : risk.kind() == RiskKind.LOCAL_MODE_FALLBACK && risk.status() == Risk.Status.REFUSED;
-            if (foundAgain) {
-                withdraw(risk.kind());
+        Set<RiskKind> foundAgain = EnumSet.copyOf(OF_SERVERS);
+        for (Risk risk : registry.list()) {
+            if (risk.subject().equals(resource) && risk.status() == Risk.Status.NOT_CHECKED) {
+                foundAgain.remove(risk.kind());
             }
         }
+        foundAgain.forEach(this::withdraw);
     }
 
-    /** Throws if a refused risk stops new branches; the cause is a {@link RiskRefusedException}. */
-    public void requireUsable() throws SQLException {
-        registry.requireUsable(resource);
-    }
-
-    private List<Risk> listed() {
-        return registry.list().stream()
-                .filter(risk -> risk.subject().equals(resource))
-                .toList();
+    /** See {@link RiskRegistry#checkBeforeOpening}. */
+    public void checkBeforeOpening() {
+        registry.checkBeforeOpening(resource);
     }
 }

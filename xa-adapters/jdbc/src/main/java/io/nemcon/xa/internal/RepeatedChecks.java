@@ -6,9 +6,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -20,7 +18,7 @@ public final class RepeatedChecks {
 
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** While branches are refused, the remedy should take effect soon. */
+    /** While transactions are refused, the remedy should take effect soon. */
     private static final long REFUSING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Asks the servers, within a time limit of its own. */
@@ -33,30 +31,33 @@ public final class RepeatedChecks {
     private final Check check;
     private final AtomicBoolean running = new AtomicBoolean();
 
-    /** The details of the refused risks. A risk that the registry blocks would keep branches from reaching this class. */
-    private final Map<RiskKind, String> refused = new ConcurrentHashMap<>();
-
     private volatile long checkedNanos = System.nanoTime();
     private volatile boolean closed;
 
-    /** @param kinds the risks that the check looks for, and that nothing else reports after the start */
+    /** @param kinds the risks that the check looks for, and withdraws if it does not find them */
     public RepeatedChecks(AdapterSettings settings, Set<RiskKind> kinds, Check check) {
         this.risks = new DatabaseRisks(settings);
-        this.kinds = kinds.stream().filter(risks::applies).sorted().toList();
+        this.kinds = settings.isOnlyResource()
+                ? List.of()
+                : kinds.stream().filter(risks::applies).sorted().toList();
         this.check = check;
     }
 
-    /** Starts the check if it is due, and throws if the latest one has found a risk that is refused. Never waits. */
-    public void beforeBranch() throws SQLException {
-        long intervalNanos = refused.isEmpty() ? INTERVAL_NANOS : REFUSING_INTERVAL_NANOS;
-        if (!kinds.isEmpty()
-                && System.nanoTime() - checkedNanos >= intervalNanos
-                && running.compareAndSet(false, true)) {
+    /** Starts the check if it is due. Never waits. */
+    public void beforeBranch() {
+        if (isDue() && running.compareAndSet(false, true)) {
             Connecting.inBackground(this::run);
         }
-        for (Map.Entry<RiskKind, String> risk : refused.entrySet()) {
-            risks.checkBranch(risk.getKey(), risk.getValue());
+    }
+
+    private boolean isDue() {
+        long elapsedNanos = System.nanoTime() - checkedNanos;
+        for (RiskKind kind : kinds) {
+            if (elapsedNanos >= INTERVAL_NANOS || (elapsedNanos >= REFUSING_INTERVAL_NANOS && risks.isRefused(kind))) {
+                return true;
+            }
         }
+        return false;
     }
 
     public void close() {
@@ -85,15 +86,14 @@ public final class RepeatedChecks {
         Finding found =
                 findings.stream().filter(one -> one.risk() == kind).findFirst().orElse(null);
         if (found == null) {
-            refused.remove(kind);
             risks.withdraw(kind);
         } else if (found.verdict() == Finding.Verdict.SKIPPED) {
-            if (refused.remove(kind) != null) { // For example, the second writable server has been shut down.
+            if (risks.isRefused(kind)) { // For example, the second writable server has been shut down.
                 risks.withdraw(kind);
             }
             risks.notChecked(kind, found.words());
-        } else if (risks.refusalOf(kind, found.wordsAndFix()).isPresent()) {
-            refused.put(kind, found.wordsAndFix());
+        } else {
+            risks.report(kind, found.wordsAndFix());
         }
     }
 }

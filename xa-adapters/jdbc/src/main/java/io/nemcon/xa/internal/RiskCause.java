@@ -42,9 +42,4 @@ public final class RiskCause {
             detail = "";
         }
     }
-
-    /** Whether it exists and stops new branches. */
-    public boolean isRefused() {
-        return !detail.isEmpty() && risks.refuses(kind);
-    }
 }

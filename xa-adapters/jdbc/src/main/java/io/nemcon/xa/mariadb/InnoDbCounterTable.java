@@ -1,9 +1,7 @@
 package io.nemcon.xa.mariadb;
 
-import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.OwnTables;
-import io.nemcon.xa.mariadb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -58,19 +56,6 @@ final class InnoDbCounterTable extends CounterTable {
             }
         }
         return Optional.empty();
-    }
-
-    /** MariaDB's driver logs the errors by which a missing table is probed, and only MariaDB can handle them in SQL. */
-    @Override
-    protected Optional<String> probeQuietly(Connection connection) throws SQLException {
-        if (isListed(connection) || !Drivers.isMariaDb(DriverConnections.unwrapFully(connection))) {
-            return probe(connection);
-        }
-        return ServerKind.isMySql(connection)
-                        || MariaDbDecisionTable.isAllowed(
-                                connection, "CREATE TABLE " + name() + " (writer INT, writer INT)")
-                ? Optional.empty()
-                : Optional.of("this user may not create it");
     }
 
     @Override

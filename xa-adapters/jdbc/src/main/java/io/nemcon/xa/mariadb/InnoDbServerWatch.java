@@ -10,6 +10,7 @@ import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -21,20 +22,22 @@ final class InnoDbServerWatch {
 
     InnoDbServerWatch(AdapterSettings settings) {
         this.risks = new DatabaseRisks(settings);
-        RiskKind ofMode = settings.mode() == Mode.UNDO ? RiskKind.UNCAPTURED_ROUTINE : RiskKind.UNSAFE_REPLICATION;
-        this.checks = new RepeatedChecks(
-                settings, Set.of(RiskKind.SEVERAL_SERVERS, RiskKind.UNFORCED_COMMITS, ofMode), () -> ask(settings));
+        Set<RiskKind> kinds = EnumSet.of(RiskKind.SEVERAL_SERVERS, RiskKind.UNFORCED_COMMITS);
+        if (settings.mode() != Mode.UNDO) {
+            kinds.addAll(Set.of(RiskKind.UNSAFE_REPLICATION, RiskKind.DATABASE_PROXY));
+        }
+        this.checks = new RepeatedChecks(settings, kinds, () -> ask(settings));
     }
 
     /** See {@link RepeatedChecks#beforeBranch}. */
-    void beforeBranch() throws SQLException {
+    void beforeBranch() {
         checks.beforeBranch();
     }
 
-    /** Reports a proxy before the connection of a two-phase branch, and throws if that is refused. Sends nothing. */
-    void checkDirect(Connection connection, Owner owner) throws SQLException {
+    /** Reports a proxy before the connection of a two-phase branch. Sends nothing. */
+    void checkDirect(Connection connection, Owner owner) {
         if (!ConnectionOwners.isDirect(connection, owner)) {
-            risks.checkBranch(RiskKind.DATABASE_PROXY, MySqlChecks.BEHIND_A_PROXY.wordsAndFix());
+            risks.report(RiskKind.DATABASE_PROXY, MySqlChecks.BEHIND_A_PROXY.wordsAndFix());
         }
     }
 
@@ -48,9 +51,9 @@ final class InnoDbServerWatch {
                 MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             if (settings.mode() == Mode.UNDO) {
                 findings.addAll(new ServerChecks(server).runForUndo());
-                findings.addAll(UncapturedRoutines.check(server.connection()));
             } else if (Drivers.isMariaDb(settings.url())) {
                 findings.addAll(new ServerChecks(server).runForSettings());
+                MySqlChecks.checkProxy(server).ifPresent(findings::add);
             } else {
                 findings.addAll(MySqlChecks.checkSettings(server));
             }

@@ -9,6 +9,7 @@ import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class MySqlChecks {
 
     private static final String MARKER_TABLE = "witness table";
+    private static final String REPLICATION = "replication";
 
     /** A condition in SQL, and what is found if it does not hold. */
     private record Check(String condition, Finding otherwise) {}
@@ -40,14 +42,6 @@ final class MySqlChecks {
                             "storage engine",
                             "default_storage_engine is not InnoDB, and other engines don't take part in XA transactions",
                             "SET PERSIST default_storage_engine = 'InnoDB'")),
-            new Check(
-                    "NOT @@log_bin OR @@binlog_format = 'ROW'",
-                    Finding.risk(
-                            RiskKind.UNSAFE_REPLICATION,
-                            "replication",
-                            "binlog_format is not ROW, and XA transactions that are logged as statements can deadlock a"
-                                    + " replica",
-                            "SET PERSIST binlog_format = 'ROW'")),
             new Check(
                     "@@innodb_flush_log_at_trx_commit = 1",
                     Finding.risk(
@@ -79,11 +73,6 @@ final class MySqlChecks {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("server version", "MySQL " + server.text("SELECT VERSION()")));
         findings.addAll(checkSettings(server));
-        OptionalLong told = Drivers.connectionIdTold(DriverConnections.unwrapFully(server.connection()));
-        // ProxySQL answers the query by itself if it has no sum.
-        if (told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))) {
-            findings.add(BEHIND_A_PROXY);
-        }
         findings.add(preparedBranches(server, settings));
         return findings;
     }
@@ -95,7 +84,52 @@ final class MySqlChecks {
                 findings.add(check.otherwise());
             }
         }
+        checkReplication(server).ifPresent(findings::add);
+        checkProxy(server).ifPresent(findings::add);
         return findings;
+    }
+
+    static Optional<Finding> checkProxy(MariaDbInspection server) throws SQLException {
+        OptionalLong told = Drivers.connectionIdTold(DriverConnections.unwrapFully(server.connection()));
+        // ProxySQL answers the query by itself if it has no sum.
+        return told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))
+                ? Optional.of(BEHIND_A_PROXY)
+                : Optional.empty();
+    }
+
+    /** The format of the binary log does no harm until a replica reads it. */
+    private static Optional<Finding> checkReplication(MariaDbInspection server) throws SQLException {
+        if ("1".equals(server.text("SELECT NOT @@log_bin OR @@binlog_format = 'ROW'"))) {
+            return Optional.empty();
+        }
+        if (server.text("SELECT 1 FROM information_schema.PROCESSLIST WHERE COMMAND LIKE 'Binlog Dump%'") != null) {
+            return Optional.of(Finding.risk(
+                    RiskKind.UNSAFE_REPLICATION,
+                    REPLICATION,
+                    "binlog_format is not ROW, and XA transactions that are logged as statements can deadlock the"
+                            + " replica that is connected",
+                    "SET PERSIST binlog_format = 'ROW'"));
+        }
+        return seesOtherSessions(server)
+                ? Optional.empty()
+                : Optional.of(Finding.skipped(
+                                REPLICATION,
+                                "binlog_format is not ROW, which is unsafe for a replica, and this user needs the"
+                                        + " PROCESS privilege to see whether one is connected")
+                        .withRisk(RiskKind.UNSAFE_REPLICATION));
+    }
+
+    /** Without the PROCESS privilege the list of sessions is merely shorter, but InnoDB's tables are refused. */
+    private static boolean seesOtherSessions(MariaDbInspection server) throws SQLException {
+        try {
+            server.text("SELECT 1 FROM information_schema.INNODB_METRICS LIMIT 1");
+            return true;
+        } catch (SQLException e) {
+            if (!MariaDbErrors.isRefusal(e)) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     static Finding unsupportedVersion(String version) {

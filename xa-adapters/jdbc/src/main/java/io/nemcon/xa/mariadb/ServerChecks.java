@@ -168,13 +168,13 @@ final class ServerChecks {
 
     /** Since 12.3 the binary log may be kept by InnoDB, and then XA PREPARE does not reach a replica. */
     private void replication() throws SQLException {
-        if (isBinaryLogInInnoDb()) {
+        if (isBinaryLogInInnoDb() && hasReplica()) {
             findings.add(Finding.risk(
                     RiskKind.UNSAFE_REPLICATION,
                     "replication",
                     "binlog_storage_engine is set, and such a binary log does not replicate XA PREPARE: after a"
                             + " failover the replica lacks every branch that was prepared but not yet committed",
-                    "if you rely on failover to a replica, start the server without binlog_storage_engine"));
+                    "start the server without binlog_storage_engine"));
         }
     }
 
@@ -198,6 +198,10 @@ final class ServerChecks {
                             + " server rolls acknowledged commits back, or replicas lack them",
                     "SET GLOBAL sync_binlog = 1"));
         }
+    }
+
+    private boolean hasReplica() throws SQLException {
+        return server.text("SHOW GLOBAL STATUS WHERE Variable_name = 'Slaves_connected' AND Value <> '0'") != null;
     }
 
     private boolean isBinaryLogInInnoDb() throws SQLException {

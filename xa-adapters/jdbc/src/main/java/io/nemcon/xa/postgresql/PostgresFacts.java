@@ -248,30 +248,15 @@ final class PostgresFacts {
         }
     }
 
+    /** The setting synchronous_commit does not matter, because votes and decisions are forced regardless of it. */
     private void durability() throws SQLException {
         if ("off".equals(server.text("show fsync"))) {
             findings.add(Finding.risk(
                     RiskKind.UNFORCED_COMMITS,
                     "durability",
-                    "fsync is off; a crash of the server may lose prepared transactions",
+                    "fsync is off; a crash of the server's machine may lose what it has committed or prepared, and leave a"
+                            + " transaction committed in only some of its databases",
                     "ALTER SYSTEM SET fsync = on and SELECT pg_reload_conf()"));
-        }
-        String synchronous = server.text("show synchronous_commit");
-        if ("local".equals(synchronous) && !"".equals(server.text("show synchronous_standby_names"))) {
-            findings.add(Finding.risk(
-                    RiskKind.UNFORCED_COMMITS,
-                    "durability",
-                    "synchronous_commit is local; a one-phase commit does not wait for the synchronous standby, and a"
-                            + " failover may lose it unnoticed (prepared transactions always wait)",
-                    "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
-        }
-        if ("off".equals(synchronous)) {
-            findings.add(Finding.risk(
-                    RiskKind.UNFORCED_COMMITS,
-                    "durability",
-                    "synchronous_commit is off; a crash of the server may lose one-phase commits that it acknowledged"
-                            + " (prepared transactions are always forced to disk)",
-                    "ALTER SYSTEM SET synchronous_commit = on and SELECT pg_reload_conf()"));
         }
     }
 

@@ -23,6 +23,13 @@ final class PostgresServerState {
     /** The id of the role that every server has, and that may always replicate. */
     private static final int BOOTSTRAP_SUPERUSER = 10;
 
+    /**
+     * The roles that hosting providers create in their servers. Their standbys may copy the disk instead of the log, so
+     * that nothing else in the server shows them.
+     */
+    private static final String PROVIDER_ROLES = "'rds_superuser', 'rdsadmin', 'cloudsqlsuperuser', 'cloudsqladmin',"
+            + " 'alloydbsuperuser', 'azure_pg_admin', 'azuresu', 'neon_superuser', 'supabase_admin'";
+
     private static final String QUESTION = "select pg_catalog.pg_postmaster_start_time()::text as run, "
             + PostgresTimelines.TIMELINE + " as timeline, (" + PostgresDecisionTable.OID + ")::text as decisions,"
             + " pg_catalog.pg_backend_pid() as pid,"
@@ -34,6 +41,8 @@ final class PostgresServerState {
             + " where s.active_pid = r.pid)) as streamed,"
             + " (select min(rolname::text) from pg_catalog.pg_roles where rolreplication and rolcanlogin and oid <> "
             + BOOTSTRAP_SUPERUSER + ") as replicator,"
+            + " (select min(rolname::text) from pg_catalog.pg_roles where rolname in (" + PROVIDER_ROLES
+            + ")) as provider,"
             + " exists (select from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace"
             + " where n.nspname = 'nemcon' and c.relname = 'redo' and pg_catalog.has_schema_privilege(n.oid, 'usage')"
             + " and pg_catalog.has_table_privilege(c.oid, 'select')) as redo_table";
@@ -74,6 +83,9 @@ final class PostgresServerState {
             return ServerState.REASON_HAS_STANDBY;
         } else if (row.getString("replicator") != null) {
             return ServerState.REASON_MAY_HAVE_STANDBY + ": role " + row.getString("replicator") + " may replicate it";
+        } else if (row.getString("provider") != null) {
+            return ServerState.REASON_MAY_HAVE_STANDBY + ": role " + row.getString("provider")
+                    + " shows that it is a managed service";
         } else if (listed) {
             return ServerState.REASON_MAY_HAVE_STANDBY + ": its URL lists several servers";
         } else if (row.getBoolean("archived")) {
@@ -105,16 +117,17 @@ final class PostgresServerState {
     }
 
     private static @Nullable RiskKind riskOf(ResultSet row, boolean redo, boolean listed) throws SQLException {
-        if (redo || hasAsynchronousCopy(row, listed)) {
-            return RiskKind.UNSAFE_LAST_RESOURCE;
+        if (!row.getBoolean("forced")) {
+            return RiskKind.UNFORCED_COMMITS;
         }
-        return row.getBoolean("forced") ? null : RiskKind.UNFORCED_COMMITS;
+        return redo || hasAsynchronousCopy(row, listed) ? RiskKind.UNSAFE_LAST_RESOURCE : null;
     }
 
     private static boolean hasAsynchronousCopy(ResultSet row, boolean listed) throws SQLException {
         boolean copied = listed
                 || row.getBoolean("streamed")
                 || row.getString("replicator") != null
+                || row.getString("provider") != null
                 || row.getBoolean("archived");
         return copied && !row.getBoolean("synchronous");
     }

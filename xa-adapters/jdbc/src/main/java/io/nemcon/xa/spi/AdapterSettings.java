@@ -54,6 +54,9 @@ public record AdapterSettings(
     /** Property that says that the application has no other resource, and no group. */
     public static final String ONLY_RESOURCE = "nemcon.onlyResource";
 
+    /** Property that says that the database runs in a container for development or tests. */
+    public static final String DISPOSABLE = "nemcon.disposable";
+
     public static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(5);
     public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
@@ -132,6 +135,11 @@ public record AdapterSettings(
     /** See {@link #ONLY_RESOURCE}. The limits of transactions over several resources are then no cause for a warning. */
     public boolean isOnlyResource() {
         return "true".equals(properties.get(ONLY_RESOURCE));
+    }
+
+    /** See {@link #DISPOSABLE}. */
+    public boolean isDisposable() {
+        return "true".equals(properties.get(DISPOSABLE));
     }
 
     /** The user, for messages. */

@@ -42,6 +42,9 @@ class ServerChecksTest {
             if (query.startsWith("SHOW GLOBAL VARIABLES WHERE Variable_name = 'binlog_storage_engine'")) {
                 return answers.get("binlog_storage_engine");
             }
+            if (query.startsWith("SHOW GLOBAL STATUS WHERE Variable_name = 'Slaves_connected'")) {
+                return answers.get("Slaves_connected");
+            }
             String exactly = answers.get(query);
             if (exactly != null) {
                 return exactly;
@@ -156,8 +159,11 @@ class ServerChecksTest {
     }
 
     @Test
-    void serverThatDoesNotReplicateXaPrepareIsAcceptedWithNote() throws SQLException {
+    void serverThatDoesNotReplicateXaPrepareGetsANoteOnceItHasAReplica() throws SQLException {
         server.says("binlog_storage_engine", "innodb");
+        assertThat(with(Verdict.NOTE)).isEmpty();
+
+        server.says("Slaves_connected", "1");
         assertThat(with(Verdict.PROBLEM)).isEmpty();
         assertThat(with(Verdict.NOTE)).singleElement().asString().contains("does not replicate XA PREPARE");
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.Risk.Status;
 import io.nemcon.client.risk.RiskKind;
@@ -71,9 +72,12 @@ class PostgresRisksIT {
         return url.replace(":" + server.port(), ":" + server.port() + "," + otherServer) + "&targetServerType=primary";
     }
 
-    private static void insert(Nemcon nemcon, NemconDataSource orders) throws Exception {
+    private static void insert(Nemcon nemcon, NemconDataSource orders, NemconDataSource... read) throws Exception {
         nemcon.userTransaction().begin();
         try {
+            for (NemconDataSource other : read) {
+                PlainSql.number(other, "select 1");
+            }
             PlainSql.execute(orders, "insert into item select coalesce(max(id), 0) + 1 from item");
         } catch (SQLException e) {
             nemcon.userTransaction().rollback();
@@ -88,6 +92,7 @@ class PostgresRisksIT {
         try (PostgresServer other = PostgresServer.builder().start();
                 Nemcon nemcon = open(RiskPolicy.REFUSE)) {
             TestPostgres.createOwnerRole(other);
+            RiskRegistry.of(nemcon.risks()).expectResource("stock");
 
             assertThatThrownBy(() -> orders(nemcon, urlWith("127.0.0.1:" + other.port()), mode)
                             .close())
@@ -111,7 +116,7 @@ class PostgresRisksIT {
         try (PostgresServer stopped = PostgresServer.builder().start()) {
             port = stopped.port();
         }
-        try (Nemcon nemcon = open(RiskPolicy.WARN);
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE);
                 NemconDataSource orders = orders(nemcon, urlWith("127.0.0.1:" + port), Mode.LOCAL)) {
             insert(nemcon, orders);
 
@@ -119,7 +124,7 @@ class PostgresRisksIT {
                     .extracting(Risk::kind, Risk::status)
                     .containsExactlyInAnyOrder(
                             tuple(RiskKind.SEVERAL_SERVERS, Status.NOT_CHECKED),
-                            tuple(RiskKind.UNSAFE_LAST_RESOURCE, Status.OPEN));
+                            tuple(RiskKind.UNSAFE_LAST_RESOURCE, Status.NOTE));
         }
     }
 
@@ -161,22 +166,28 @@ class PostgresRisksIT {
 
     /** The server is asked again only after a minute, so one test covers all modes. */
     @Test
-    void commitsThatAreNoLongerForcedAfterTheStartStopBranchesUntilTheyAre() throws Exception {
+    void commitsThatAreNoLongerForcedAfterTheStartStopCoordinatedTransactionsUntilTheyAre() throws Exception {
         Undo.in(url, null, null).installAll();
         try (Nemcon nemcon = open(RiskPolicy.REFUSE);
                 NemconDataSource twoPhase = named(nemcon, Mode.TWO_PHASE);
                 NemconDataSource local = named(nemcon, Mode.LOCAL);
-                NemconDataSource undo = named(nemcon, Mode.UNDO)) {
-            setSynchronousCommit("off");
+                NemconDataSource undo = named(nemcon, Mode.UNDO);
+                NemconDataSource stock = NemconDataSource.builder(nemcon, "stock")
+                        .url("jdbc:h2:mem:risks")
+                        .build()) {
+            setFsync("off");
             for (NemconDataSource source : List.of(twoPhase, local, undo)) {
                 await().atMost(Duration.ofMinutes(2))
-                        .untilAsserted(() -> assertThatThrownBy(() -> insert(nemcon, source))
-                                .hasMessageContainingAll(RiskKind.UNFORCED_COMMITS.id(), "synchronous_commit is off"));
+                        .untilAsserted(() -> assertThatThrownBy(() -> insert(nemcon, source, stock))
+                                .hasMessageContainingAll(RiskKind.UNFORCED_COMMITS.id(), "fsync is off"));
+                insert(nemcon, source);
             }
 
-            setSynchronousCommit("on");
+            setFsync("on");
             for (NemconDataSource source : List.of(twoPhase, local, undo)) {
-                await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> insert(nemcon, source));
+                await().atMost(Duration.ofMinutes(1))
+                        .ignoreExceptions()
+                        .untilAsserted(() -> insert(nemcon, source, stock));
             }
             assertThat(nemcon.risks().list()).extracting(Risk::kind).doesNotContain(RiskKind.UNFORCED_COMMITS);
         }
@@ -190,7 +201,7 @@ class PostgresRisksIT {
                 .build();
     }
 
-    private void setSynchronousCommit(String value) throws SQLException {
-        TestPostgres.executeAsSuperuser(url, "alter role all set synchronous_commit = " + value);
+    private void setFsync(String value) throws SQLException {
+        TestPostgres.executeAsSuperuser(url, "alter system set fsync = " + value, "select pg_reload_conf()");
     }
 }

@@ -13,6 +13,7 @@ import io.nemcon.xa.DatabaseResourceAdapter;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.RecoveryRegistrar;
+import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Login;
 import io.nemcon.xa.spi.Mode;
 import java.sql.SQLException;
@@ -267,6 +268,9 @@ final class ConfiguredDatabases {
         }
         if (url != null) {
             builder.url(url);
+            if (UnusedConnectionDetails.isOfContainer(onlyResource.beans(), url)) {
+                properties.put(AdapterSettings.DISPOSABLE, "true");
+            }
         }
         Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
         builder.preferTwoPhase(why -> checkLocalMode(resource, prefix, why));

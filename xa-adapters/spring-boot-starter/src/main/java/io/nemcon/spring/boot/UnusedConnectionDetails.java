@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -34,6 +35,10 @@ import org.springframework.util.ReflectionUtils;
 final class UnusedConnectionDetails implements SmartInitializingSingleton {
 
     static final String BEAN = "nemconUnusedConnectionDetails";
+
+    /** The attribute by which Spring Boot 3.4 and later mark the connection details of a container. */
+    private static final String CONTAINER_IMAGE =
+            "org.springframework.boot.autoconfigure.container.ContainerImageMetadata";
 
     private static final Pattern SERVER = Pattern.compile("jdbc:([^/]*)//([^/:?;,]+|\\[[^]]+])(?::(\\d+))?.*");
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
@@ -82,7 +87,7 @@ final class UnusedConnectionDetails implements SmartInitializingSingleton {
 
     private void check(Predicate<Map.Entry<String, String>> isUsedElsewhere) {
         Set<String> configured = configuredServers(environment);
-        Map<String, String> started = startedServers(beans);
+        Map<String, String> started = startedServers(beans, bean -> true);
         // Docker Compose may also start the database of another program, so one that is used is enough.
         if (!started.isEmpty()
                 && Collections.disjoint(started.values(), configured)
@@ -97,17 +102,26 @@ final class UnusedConnectionDetails implements SmartInitializingSingleton {
         }
     }
 
-    /** Returns the server of each bean with connection details, by the bean's name. */
-    private static Map<String, String> startedServers(ListableBeanFactory beans) {
+    /** Whether this URL leads to a container that Spring Boot has started with Testcontainers or Docker Compose. */
+    static boolean isOfContainer(ConfigurableListableBeanFactory beans, String url) {
+        Predicate<String> hasImage = bean -> beans.containsBeanDefinition(bean)
+                && beans.getBeanDefinition(bean).hasAttribute(CONTAINER_IMAGE);
+        return startedServers(beans, hasImage).containsValue(serverOf(url));
+    }
+
+    /** Returns the server of each wanted bean with connection details, by the bean's name. */
+    private static Map<String, String> startedServers(ListableBeanFactory beans, Predicate<String> wanted) {
         Map<String, String> servers = new LinkedHashMap<>();
         ClassLoader loader = UnusedConnectionDetails.class.getClassLoader();
         for (String name : List.of(BootTypes.CONNECTION_DETAILS_3, BootTypes.CONNECTION_DETAILS_4)) {
             if (ClassUtils.isPresent(name, loader)) {
                 Class<?> type = ClassUtils.resolveClassName(name, loader);
                 Method url = ClassUtils.getMethod(type, "getJdbcUrl");
-                beans.getBeansOfType(type)
-                        .forEach((bean, details) -> servers.put(
-                                bean, serverOf(String.valueOf(ReflectionUtils.invokeMethod(url, details)))));
+                Stream.of(beans.getBeanNamesForType(type, true, false))
+                        .filter(wanted)
+                        .forEach(bean -> servers.put(
+                                bean,
+                                serverOf(String.valueOf(ReflectionUtils.invokeMethod(url, beans.getBean(bean))))));
             }
         }
         return servers;

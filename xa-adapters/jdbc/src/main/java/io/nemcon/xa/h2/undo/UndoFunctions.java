@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.h2.api.ErrorCode;
 import org.h2.engine.SessionLocal;
 import org.h2.message.DbException;
-import org.h2.mvstore.db.Store;
 import org.h2.result.Row;
 import org.jspecify.annotations.Nullable;
 
@@ -93,17 +92,9 @@ public final class UndoFunctions {
         return number;
     }
 
-    /**
-     * Writes commits to the file, so that they survive the end of this process. With WRITE_DELAY=0 they are also forced
-     * to disk, and survive a power failure.
-     */
+    /** Writes commits to the file and forces them to disk, whatever H2's WRITE_DELAY is. */
     private static void flushCommits(SessionLocal session) {
-        Store store = session.getDatabase().getStore();
-        if (store.getMvStore().getAutoCommitDelay() == 0) {
-            store.sync();
-        } else {
-            store.flush();
-        }
+        session.getDatabase().getStore().sync();
     }
 
     private static boolean isDuplicateKey(Exception error) {

@@ -25,7 +25,8 @@ final class ThreeDatabaseApp implements AutoCloseable {
     private final List<NemconDataSource> databases = new ArrayList<>();
 
     ThreeDatabaseApp(Path ledgerFolder, String postgres, String mariaDb, String h2) throws SQLException {
-        nemcon = Nemcon.open(NemconConfig.embedded(ledgerFolder));
+        // The servers of these tests force nothing to disk, and only the application is killed.
+        nemcon = Nemcon.open(NemconConfig.embedded(ledgerFolder).acceptedRisks("unforced-commits"));
         openDataSource("orders", builder -> builder.url(postgres).mode(Mode.UNDO));
         openDataSource("stock", builder -> builder.url(mariaDb));
         openDataSource(

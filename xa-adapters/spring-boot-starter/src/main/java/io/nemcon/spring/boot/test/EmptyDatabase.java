@@ -42,7 +42,8 @@ record EmptyDatabase(String url, String user) {
                 if (server == null) {
                     server = EmbeddedPostgres.builder()
                             .setServerConfig("max_prepared_transactions", "100")
-                            .setServerConfig("fsync", "off") // no data has to survive the test
+                            .setServerConfig(
+                                    "fsync", "on") // a test with a ledger in a folder would be refused otherwise
                             .start();
                 }
                 try (Connection connection = server.getPostgresDatabase().getConnection();

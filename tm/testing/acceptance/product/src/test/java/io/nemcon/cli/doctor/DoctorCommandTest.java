@@ -48,8 +48,14 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aFindingNamesItsRiskAndLeavesTheExitCodeAlone(@TempDir Path folder) {
-        String url = "jdbc:h2:" + folder.resolve("orders");
+    void aFindingNamesItsRiskAndLeavesTheExitCodeAlone(@TempDir Path folder) throws Exception {
+        String file = "jdbc:h2:" + folder.resolve("orders");
+        try (Connection connection = DriverManager.getConnection(file);
+                Statement statement = connection.createStatement()) {
+            statement.execute("create user app password ''");
+            statement.execute("grant alter any schema to app");
+        }
+        String url = file + ";USER=app";
 
         assertThat(doctor.run("--url", url, "--mode", "local")).isZero();
         assertThat(doctor.out()).contains("risk: unforced-commits");
