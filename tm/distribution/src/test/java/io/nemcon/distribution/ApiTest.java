@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javassist.ClassPool;
 import javassist.NotFoundException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,9 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ApiTest {
 
     private static final Path RELEASES = Path.of("src", "test", "api");
-
-    /** The public types of early releases, including internal ones. No name is added to this list. */
-    private static final Path TYPES = RELEASES.resolve("types.txt");
 
     private static final Path CHECKOUT = Path.of("..", "..");
     private static final Pattern MODULE = Pattern.compile("<module>([\\w/-]+)</module>");
@@ -74,18 +70,6 @@ class ApiTest {
                         new JApiCmpArchive(Signatures.of(classes(), types), "now", "now"));
 
         assertThat(compared.stream().flatMap(ApiTest::breaks)).isEmpty();
-    }
-
-    @Test
-    void everyPublicTypeOfAnEarlyReleaseIsStillOnTheClassPath() throws Exception {
-        List<String> types = Files.readAllLines(TYPES);
-        ClassPool classes = classes();
-
-        assertThat(types).hasSizeGreaterThan(500);
-        assertThat(types)
-                .filteredOn(type -> classes.find(type) == null)
-                .as("types that moved or went. Keep the name, as a subclass or a class that delegates to its successor")
-                .isEmpty();
     }
 
     /** What other programs can't link to any more, each with the reason. */

@@ -11,18 +11,18 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
 /** Checks what the libraries export: the API to everybody, and other packages only to our own modules that use them. */
 @AnalyzeClasses(packages = "io.nemcon", importOptions = WithoutTests.class)
 class ExportsTest {
 
-    /** Public types of releases, which stay where they are. */
-    private static final Path RELEASED = Path.of("../../../../tm/distribution/src/test/api/types.txt");
+    /** The public types of the last release, which stay where they are. */
+    private static final Path RELEASED = Path.of("../../../../tm/distribution/src/test/api/dbe6365.jar");
 
     private static final ModuleDescriptors DESCRIPTORS = ModuleDescriptors.read();
 
@@ -56,7 +56,12 @@ class ExportsTest {
 
     @Test
     void aNewTypeIsApiOrHidden() throws Exception {
-        List<String> released = Files.readAllLines(RELEASED);
+        List<String> released;
+        try (ZipFile jar = new ZipFile(RELEASED.toFile())) {
+            released = jar.stream()
+                    .map(entry -> entry.getName().replace(".class", "").replace('/', '.'))
+                    .toList();
+        }
         List<String> shown = new ArrayList<>();
         List<Library> libraries = Library.all();
         assertThat(libraries).isNotEmpty();

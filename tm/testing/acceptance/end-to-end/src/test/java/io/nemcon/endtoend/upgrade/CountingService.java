@@ -6,6 +6,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.http.PropagatingHttpClient;
 import io.nemcon.xa.NemconDataSource;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A service that inserts a row for each call, and passes the call on to the ports in the rest of its path. It uses only
- * the API of cc0032a, so that it runs on that release too. Arguments: its name, the group, a JDBC URL and its port.
+ * the API of the latest release, so that it runs on that release too. Arguments: its name, the group, a JDBC URL and its port.
  */
 public final class CountingService {
 
@@ -38,7 +39,8 @@ public final class CountingService {
         this.name = name;
         this.nemcon = nemcon;
         this.database = database;
-        this.http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation());
+        this.http = PropagatingHttpClient.of(
+                HttpClient.newHttpClient(), nemcon.propagation(), address -> "127.0.0.1".equals(address.getHost()));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -68,6 +70,8 @@ public final class CountingService {
                 JoinedScope joined = nemcon.propagation().joinOnce(call, path);
                 try (joined) {
                     work(path);
+                    request.getResponseHeaders()
+                            .set(Receipt.HEADER, joined.receipt().toHeader());
                 }
             }
         } catch (Exception failed) {

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /** Finds the binaries for an upgrade. If one is missing, the test fails with the command that builds it. */
 final class Releases {
 
+    /** The release that this build has to run beside. */
+    static final String LATEST = "dbe6365";
+
     private static final String BUILD_SCRIPT = ".ci/build-release";
 
     private Releases() {}

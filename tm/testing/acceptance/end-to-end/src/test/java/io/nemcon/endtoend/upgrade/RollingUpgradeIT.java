@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Upgrades released nodes and applications under load, as docs/operations/upgrading.md describes it: the followers, then the
  * leader, and then the applications. One application has the group log its decisions, so its commits show that the
- * group has a quorum. The other one uses last resource commit if its release has that.
+ * group has a quorum. The other one uses last resource commit. Older releases are stopped altogether,
+ * and this build finishes what their killed applications have left.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT extends EndToEnd {
@@ -45,37 +46,36 @@ class RollingUpgradeIT extends EndToEnd {
     private TmGroup group;
 
     @Test
+    @Tag("release")
+    void theDataOfLedgerVersion13IsTakenOver() throws Exception {
+        takeOver(Releases.builtFrom("8fbd05a"), DEMO_APPLICATION, 13, JvmLaunch.SMALL);
+    }
+
+    @Test
+    @Tag("release")
+    void theDataOfLedgerVersion11IsTakenOver() throws Exception {
+        takeOver(Releases.builtFrom("cc0032a"), SAMPLES_APPLICATION, 11, JvmLaunch.SMALL);
+    }
+
+    @Test
+    @Tag("release")
+    void theDataOfLedgerVersion6IsTakenOver() throws Exception {
+        takeOver(Releases.builtFrom("00b69b7"), SAMPLES_APPLICATION, 6, JvmLaunch.SMALL);
+    }
+
+    @Test
+    @Tag("release")
+    void theDataOfTheReleaseWithRocksDbIsTakenOver() throws Exception {
+        takeOver(Releases.builtFrom("1f3b3e2"), SAMPLES_APPLICATION, 1, Releases.currentWithLogTakeover());
+    }
+
+    @Test
     void noCommitIsLostInAnUpgradeFromTheLatestRelease() throws Exception {
-        upgrade(Releases.builtFrom("8fbd05a"), DEMO_APPLICATION, 13, JvmLaunch.SMALL);
-    }
-
-    @Test
-    @Tag("release")
-    void noCommitIsLostInAnUpgradeFromLedgerVersion11() throws Exception {
-        upgrade(Releases.builtFrom("cc0032a"), SAMPLES_APPLICATION, 11, JvmLaunch.SMALL);
-    }
-
-    @Test
-    @Tag("release")
-    void noCommitIsLostInAnUpgradeFromLedgerVersion6() throws Exception {
-        upgrade(Releases.builtFrom("00b69b7"), SAMPLES_APPLICATION, 6, JvmLaunch.SMALL);
-    }
-
-    @Test
-    @Tag("release")
-    void noCommitIsLostInAnUpgradeFromTheReleaseWithRocksDb() throws Exception {
-        upgrade(Releases.builtFrom("1f3b3e2"), SAMPLES_APPLICATION, 1, Releases.currentWithLogTakeover());
-    }
-
-    private void upgrade(JvmLaunch release, String oldMainClass, int ledgerVersion, JvmLaunch current)
-            throws Exception {
-        databases = startDatabases();
-        databases.create(BankApplication.ACCOUNTS, BALANCE_EACH);
-        group = teardown.add(
-                TmGroup.start(folder, GroupLaunch.of(3).with(release).withMain(RELEASED_COMMAND_LINE)));
-        awaitLedgerVersion(ledgerVersion);
-        BankApplication oldAuto = startApplication("old-auto", release, oldMainClass, DecidedBy.AUTO);
-        BankApplication oldGroup = startApplication("old-group", release, oldMainClass, DecidedBy.GROUP);
+        JvmLaunch release = Releases.builtFrom(Releases.LATEST);
+        JvmLaunch current = JvmLaunch.SMALL;
+        startGroup(GroupLaunch.of(3).with(release), 14);
+        BankApplication oldAuto = startApplication("old-auto", release, DEMO_APPLICATION, DecidedBy.AUTO);
+        BankApplication oldGroup = startApplication("old-group", release, DEMO_APPLICATION, DecidedBy.GROUP);
         awaitCommits("before the upgrade");
 
         upgradeNodes(current);
@@ -90,13 +90,53 @@ class RollingUpgradeIT extends EndToEnd {
         BankApplication newGroup = startApplication("new-group", current, CURRENT_APPLICATION, DecidedBy.GROUP);
         awaitCommits("after the upgrade");
 
-        Set<String> killedSessions = oldGroup.sessionPrefixes();
-        await("recovery of the killed application")
-                .atMost(TIMEOUT)
-                .until(() -> databases.nothingLeftOf("old-group", killedSessions));
+        awaitRecoveryOf(oldGroup);
         stop(newAuto);
         stop(newGroup);
         assertThatEveryTransferEndedAsReported();
+    }
+
+    private void takeOver(JvmLaunch release, String oldMainClass, int ledgerVersion, JvmLaunch current)
+            throws Exception {
+        startGroup(GroupLaunch.of(3).with(release).withMain(RELEASED_COMMAND_LINE), ledgerVersion);
+        List<BankApplication> old = List.of(
+                startApplication("old-auto", release, oldMainClass, DecidedBy.AUTO),
+                startApplication("old-group", release, oldMainClass, DecidedBy.GROUP));
+        awaitCommits("before the upgrade");
+        running.clear();
+        for (BankApplication application : old) {
+            application.process().kill();
+        }
+        for (TmNodeProcess node : group.nodes()) {
+            node.process().close();
+        }
+
+        for (TmNodeProcess node : group.nodes()) {
+            node.startAgain(GroupLaunch.of(3).with(current));
+        }
+        awaitLedgerVersion(LedgerVersions.OURS.newest());
+        BankApplication successor = startApplication("new-auto", current, CURRENT_APPLICATION, DecidedBy.AUTO);
+        awaitCommits("after the upgrade");
+
+        for (BankApplication application : old) {
+            awaitRecoveryOf(application);
+        }
+        stop(successor);
+        assertThatEveryTransferEndedAsReported();
+    }
+
+    private void startGroup(GroupLaunch launch, int ledgerVersion) throws Exception {
+        databases = startDatabases();
+        databases.create(BankApplication.ACCOUNTS, BALANCE_EACH);
+        group = teardown.add(TmGroup.start(folder, launch));
+        awaitLedgerVersion(ledgerVersion);
+    }
+
+    private void awaitRecoveryOf(BankApplication killed) throws Exception {
+        Set<String> sessions = killed.sessionPrefixes();
+        await("recovery of the killed application")
+                .atMost(TIMEOUT)
+                .until(() -> databases.nothingLeftOf(killed.process().name(), sessions));
     }
 
     private void upgradeNodes(JvmLaunch current) throws Exception {

@@ -21,11 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Callers and services of earlier releases work with those of this one, in both directions. */
+/** Callers and services of the latest release work with those of this one, in both directions. */
 class ServicesOfTwoReleasesIT {
 
     @TempDir
@@ -43,23 +42,10 @@ class ServicesOfTwoReleasesIT {
 
     @Test
     void transactionsSpanThisReleaseAndTheLatestOne() throws Exception {
-        callInBothDirections(Releases.builtFrom("8fbd05a"));
-    }
-
-    @Test
-    @Tag("release")
-    void transactionsSpanThisReleaseAndTheOneWithLedgerVersion11() throws Exception {
-        callInBothDirections(Releases.builtFrom("cc0032a"));
-    }
-
-    private void callInBothDirections(JvmLaunch release) throws Exception {
+        JvmLaunch release = Releases.builtFrom(Releases.LATEST);
         database = teardown.add(PostgresServer.builder()
                 .setting("max_prepared_transactions", "20")
                 .start());
-        try (Connection connection = database.admin().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("create table served (name text)");
-        }
         group = teardown.add(TmGroup.start(folder, 1));
         Path testClasses = Path.of(CountingService.class
                 .getProtectionDomain()
@@ -82,9 +68,11 @@ class ServicesOfTwoReleasesIT {
                 .containsExactly("newer", "newer", "newer", "older", "older", "older"));
     }
 
-    private int start(String name, JvmLaunch launch) throws IOException {
+    private int start(String name, JvmLaunch launch) throws IOException, SQLException {
+        execute("postgres", "create database " + name);
+        execute(name, "create table served (name text)");
         int port = FreePorts.port();
-        String url = database.url(PostgresServer.SUPERUSER, "postgres");
+        String url = database.url(PostgresServer.SUPERUSER, name);
         teardown.add(ChildProcess.start(
                         name,
                         folder,
@@ -102,15 +90,28 @@ class ServicesOfTwoReleasesIT {
         return CountingService.post(http, "http://127.0.0.1:" + ports);
     }
 
+    private void execute(String name, String sql) throws SQLException {
+        try (Connection connection = connect(name);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
     private List<String> served() throws SQLException {
         List<String> names = new ArrayList<>();
-        try (Connection connection = database.admin().getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select name from served order by name")) {
-            while (rows.next()) {
-                names.add(rows.getString(1));
+        for (String service : List.of("newer", "older")) {
+            try (Connection connection = connect(service);
+                    Statement statement = connection.createStatement();
+                    ResultSet rows = statement.executeQuery("select name from served")) {
+                while (rows.next()) {
+                    names.add(rows.getString(1));
+                }
             }
         }
         return names;
+    }
+
+    private Connection connect(String name) throws SQLException {
+        return database.dataSource(PostgresServer.SUPERUSER, name).getConnection();
     }
 }

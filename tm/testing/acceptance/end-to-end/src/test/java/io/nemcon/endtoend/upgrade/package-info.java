@@ -1,4 +1,4 @@
-/** Rolling upgrades from earlier releases, which {@code .ci/build-release} builds from Git history. */
+/** Upgrades from earlier releases, which {@code .ci/build-release} builds from Git history. */
 @NullMarked
 package io.nemcon.endtoend.upgrade;
 
