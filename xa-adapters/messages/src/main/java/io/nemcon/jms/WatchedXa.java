@@ -1,11 +1,12 @@
 package io.nemcon.jms;
 
+import io.nemcon.client.internal.ReportsItsWork;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /** A session's XAResource that says when work ends, and remembers whether a call has failed. */
-final class WatchedXa implements XAResource {
+final class WatchedXa implements ReportsItsWork {
 
     /**
      * How much longer the broker's timeout is than the transaction's. If the broker's expires first, the XA calls of the

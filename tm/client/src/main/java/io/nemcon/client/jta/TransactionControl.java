@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import java.util.OptionalInt;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.JdbcBranch;
@@ -24,8 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a framework's transaction manager needs of a transaction, and Jakarta Transactions lacks: an isolation level, a
- * read-only mode and savepoints. They apply to the JDBC branches of this process. A savepoint can't undo messages or the
- * work of other services, so after those a rollback to it marks the whole transaction for rollback. Thread-safe.
+ * read-only mode and savepoints. They apply to the JDBC branches of this process. A savepoint can't undo messages, or
+ * the work of other services and of the application's XAResources, so after those a rollback to it marks the whole
+ * transaction for rollback. Thread-safe.
  */
 public final class TransactionControl {
 
@@ -37,6 +39,9 @@ public final class TransactionControl {
     /** A savepoint of the transaction, which consists of one JDBC savepoint in each branch. */
     public static final class Point {
         private final Map<JdbcBranch, Savepoint> savepointsByBranch = new LinkedHashMap<>();
+
+        /** The idle periods in which the branches of XAResources were when the savepoint was set. */
+        private final Map<XaBranch, OptionalInt> idlePeriods = new HashMap<>();
 
         /** How often the transaction was rolled back to here. Guarded by the lock, like the next field. */
         private int rollbacks;
@@ -242,6 +247,9 @@ public final class TransactionControl {
             Point point = new Point();
             for (Enlistment enlisted : branches.all()) {
                 setSavepointInBranch(point, enlisted.branch());
+                if (enlisted.branch() instanceof XaBranch xa) {
+                    point.idlePeriods.put(xa, xa.idlePeriod());
+                }
             }
             openSavepoints.add(point);
             return point;
@@ -303,6 +311,18 @@ public final class TransactionControl {
         }
     }
 
+    /** An XAResource may have worked unless it has been delisted ever since the savepoint. */
+    private void noteHiddenWork(Point point) {
+        for (Enlistment enlisted : branches.all()) {
+            if (enlisted.branch() instanceof XaBranch xa && xa.hidesItsWork()) {
+                OptionalInt now = xa.idlePeriod();
+                if (now.isEmpty() || !now.equals(point.idlePeriods.get(xa))) {
+                    point.lastingWork = "the work of the XAResource " + xa.name();
+                }
+            }
+        }
+    }
+
     private void markRollbackOnlyIfWorkLasts(Point point) {
         if (point.lastingWork != null) {
             String reason = "a savepoint, such as that of a NESTED transaction, can't undo " + point.lastingWork;
@@ -313,7 +333,8 @@ public final class TransactionControl {
 
     /**
      * Undoes the work of every branch since the savepoint, which stays open. Later savepoints end. If messages were sent or
-     * received since, or another service has written, the whole transaction is marked for rollback.
+     * received since, another service has written, or an XAResource of the application has been enlisted, the whole
+     * transaction is marked for rollback.
      *
      * @throws SQLException if that fails in any branch. The whole transaction can then only roll back
      */
@@ -326,6 +347,7 @@ public final class TransactionControl {
             }
             lifecycle.clearMarkAfterSavepointRollback();
             point.rollbacks++;
+            noteHiddenWork(point);
             markRollbackOnlyIfWorkLasts(point);
         } catch (SQLException | RuntimeException failed) {
             lifecycle.markRollbackOnly(

@@ -1,5 +1,7 @@
 package io.nemcon.client.jta;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.OptionalInt;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.NamedXa;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The XAResource objects that are associated with one branch, each with the state of its association (JTA 2.0, 3.4.4).
- * Used by one thread at a time, except that any thread may call {@link #contains}.
+ * Used by one thread at a time, except that any thread may call {@link #contains} and {@link #idlePeriod}.
  *
  * <pre>
  * (none)             -start, start(TMJOIN)->    ACTIVE
@@ -34,7 +36,7 @@ final class XaAssociations {
 
     private static final class Association {
         final XAResource resource;
-        State state = State.ACTIVE;
+        volatile State state = State.ACTIVE;
 
         Association(XAResource resource) {
             this.resource = resource;
@@ -53,6 +55,9 @@ final class XaAssociations {
     private final NemconXid xid;
     private final BranchContext context;
     private volatile List<Association> associations;
+
+    /** How often an XAResource has joined or resumed the branch. */
+    private final AtomicInteger restarts = new AtomicInteger();
 
     private XaAssociations(NemconXid xid, BranchContext context, XAResource first) {
         this.xid = xid;
@@ -94,6 +99,14 @@ final class XaAssociations {
         List<Association> more = new ArrayList<>(associations);
         more.add(new Association(resource));
         associations = List.copyOf(more);
+        restarts.incrementAndGet();
+    }
+
+    /** Returns a number that stays the same for as long as no association is active; empty while one is. */
+    OptionalInt idlePeriod() {
+        return associations.stream().anyMatch(association -> association.state == State.ACTIVE)
+                ? OptionalInt.empty()
+                : OptionalInt.of(restarts.get());
     }
 
     boolean contains(XAResource resource) {
@@ -114,6 +127,7 @@ final class XaAssociations {
             case ENDED -> callDriver(() -> resource.start(xid, XAResource.TMJOIN));
         }
         association.state = State.ACTIVE;
+        restarts.incrementAndGet();
     }
 
     /**

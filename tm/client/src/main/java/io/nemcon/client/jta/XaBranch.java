@@ -1,5 +1,7 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.internal.ReportsItsWork;
+import java.util.OptionalInt;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -85,6 +87,16 @@ final class XaBranch implements Branch {
     /** Whether the XAResource has been enlisted in this branch. May be called by any thread. */
     boolean hasResource(XAResource xaResource) {
         return associations.contains(xaResource);
+    }
+
+    /** Whether Nemcon is not told what the application does in this branch. */
+    boolean hidesItsWork() {
+        return !(resource instanceof NamedXa named && ReportsItsWork.class.isAssignableFrom(named.driver()));
+    }
+
+    /** See {@link XaAssociations#idlePeriod}. May be called by any thread. */
+    OptionalInt idlePeriod() {
+        return associations.idlePeriod();
     }
 
     ResourceName name() {

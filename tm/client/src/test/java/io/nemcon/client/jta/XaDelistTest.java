@@ -1,5 +1,7 @@
 package io.nemcon.client.jta;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +54,40 @@ class XaDelistTest {
         manager.commit();
 
         assertThat(orders.calls).containsExactly("start", "end suspend", "resume", "end", "commit one");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "false, false, true", "true, true, true"})
+    void rollbackToSavepointRollsEverythingBackIfResourceMayHaveWorkedSince(
+            boolean enlistedBefore, boolean delistedBefore, boolean enlistedSince) throws Exception {
+        Transaction transaction = enlistedBefore ? beginAndEnlist(orders) : beginAndEnlist();
+        if (delistedBefore) {
+            transaction.delistResource(orders, XAResource.TMSUCCESS);
+        }
+        TransactionControl.Point point = TransactionControl.of(transaction).setSavepoint();
+        if (enlistedSince) {
+            transaction.enlistResource(orders);
+            transaction.delistResource(orders, XAResource.TMSUCCESS);
+        }
+
+        TransactionControl.of(transaction).rollbackTo(point);
+
+        assertThatThrownBy(manager::commit)
+                .isInstanceOf(RollbackException.class)
+                .hasMessageContaining("can't undo the work of the XAResource");
+        assertThat(orders.calls).endsWith("rollback");
+    }
+
+    @Test
+    void rollbackToSavepointKeepsWorkOfResourceThatWasDelistedBefore() throws Exception {
+        Transaction transaction = beginAndEnlist(orders);
+        transaction.delistResource(orders, XAResource.TMSUCCESS);
+        TransactionControl control = TransactionControl.of(transaction);
+
+        control.rollbackTo(control.setSavepoint());
+        manager.commit();
+
+        assertThat(orders.calls).containsExactly("start", "end", "commit one");
     }
 
     @Test
