@@ -142,6 +142,10 @@ final class NemconClient implements Nemcon {
         try {
             Sessions sessions = Sessions.open(host, channel, sessionConfig(config));
             NemconClient client = new NemconClient(host, config, channel, sessions, risks);
+            Path folder = config.folder();
+            if (folder != null) {
+                LedgerFileSystem.check(folder, risks);
+            }
             String description = "the Nemcon client named '" + config.name() + "' uses " + client.describe();
             // An agent opens an embedded ledger only to finish what another process has left in it.
             if (config.kind() != SessionKind.AGENT || !client.agentPort().isEmbedded()) {
