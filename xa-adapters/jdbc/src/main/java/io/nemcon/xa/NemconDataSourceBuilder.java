@@ -190,8 +190,8 @@ public final class NemconDataSourceBuilder {
 
     /**
      * Lets Nemcon choose the mode if none is set, and there is no URL that an adapter accepts. It takes two-phase mode
-     * if the database can prepare, and that does not restrict a transaction in this database alone. Otherwise it takes
-     * local mode.
+     * if the database can prepare, unless that would restrict the transactions of an {@link #onlyResource}. Otherwise it
+     * takes local mode.
      *
      * @param otherwise is told by {@link #build} why it has taken local mode
      */
@@ -421,9 +421,9 @@ public final class NemconDataSourceBuilder {
         AdapterSettings settings = access.settings();
         DatabaseAdapter adapter = access.adapter();
         DatabaseRisks found = new DatabaseRisks(settings);
-        String reasonForLocalMode = fallbackReason.isEmpty() ? access.reasonForLocalMode() : fallbackReason;
-        if (!reasonForLocalMode.isEmpty()) {
-            found.report(RiskKind.LOCAL_MODE_FALLBACK, "it takes part in local mode: " + reasonForLocalMode);
+        boolean isReplica = settings.mode() == Mode.LOCAL && !settings.isOnlyResource() && isReadOnly(pool);
+        if (!fallbackReason.isEmpty() && !isReplica) {
+            found.report(RiskKind.LOCAL_MODE_FALLBACK, "it takes part in local mode: " + fallbackReason);
         }
         Admission admission = admit(pool, settings, database);
         Intactness intactness = new Intactness(name, settings.url(), database);
@@ -446,12 +446,24 @@ public final class NemconDataSourceBuilder {
         registrar.onRetire(name, built::close);
         access.started();
         found.withdraw(RiskKind.UNFORCED_COMMITS, NOT_STARTED);
-        risks.expectResource(name.toString());
+        if (!isReplica) {
+            risks.expectResource(name.toString());
+        }
         risks.log().resourceOpened(name.toString(), description);
         if (!access.reasonForLocalMode().isEmpty() && !settings.isOnlyResource()) {
             localModeListener.accept(access.reasonForLocalMode());
         }
         return built;
+    }
+
+    /** Whether the pool or its server refuses writes, so that it has nothing to commit together with other resources. */
+    private boolean isReadOnly(ConnectionPool pool) {
+        try (Connection connection = pool.borrow()) {
+            return connection.isReadOnly() || DatabaseResourceAdapter.isReadOnlyServer(connection);
+        } catch (SQLException doesNotTell) {
+            LOG.debug("resource {}: it is taken to accept writes", name, doesNotTell);
+            return false;
+        }
     }
 
     /** Returns the product and the mode, for the summary at start-up. */

@@ -375,22 +375,20 @@ class DatabaseRisksIT {
     }
 
     @Test
-    void postgresThatCannotPrepareAlthoughNobodyChoseLocalMode() throws Exception {
+    void aPostgresThatCannotPrepareIsNoRisk() throws Exception {
         String url = TestPostgres.createOwnerRole(keep(PostgresServer.builder()
                 .setting("max_prepared_transactions", "0")
                 .start()));
-        assertRisk(RiskKind.LOCAL_MODE_FALLBACK, "max_prepared_transactions is 0", builder -> builder.url(url));
+        assertNoRisk(builder -> builder.url(url));
         assertNoRisk(builder -> builder.url(url).mode(Mode.LOCAL));
         assertNoRisk(builder -> builder.url(url).onlyResource(true));
     }
 
     @Test
-    void aDataSourceOnWhichTwoPhaseModeIsImpossible() throws Exception {
+    void aDataSourceOnWhichTwoPhaseModeIsImpossibleIsNoRisk() throws Exception {
         JdbcDataSource given = new JdbcDataSource();
         given.setURL("jdbc:h2:mem:fallback");
-        assertRisk(
-                RiskKind.LOCAL_MODE_FALLBACK, "has to open its connections itself", builder -> builder.dataSource(given)
-                        .preferTwoPhase(reason -> {}));
+        assertNoRisk(builder -> builder.dataSource(given).preferTwoPhase(reason -> {}));
         assertNoRisk(builder -> builder.dataSource(given));
     }
 

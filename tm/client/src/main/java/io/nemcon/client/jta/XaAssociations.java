@@ -1,11 +1,11 @@
 package io.nemcon.client.jta;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.OptionalInt;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.NamedXa;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package io.nemcon.client.jta;
 
-import io.nemcon.client.internal.ReportsItsWork;
-import java.util.OptionalInt;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -9,6 +7,7 @@ import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.OnePhaseOnly;
 import io.nemcon.client.branch.PrepareAnswer;
+import io.nemcon.client.internal.ReportsItsWork;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
@@ -16,6 +15,7 @@ import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import java.util.List;
+import java.util.OptionalInt;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;

@@ -195,8 +195,7 @@ final class PostgresFacts {
                             + " resources must be able to prepare. Such a transaction cannot span services,"
                             + " and cannot use locks if it includes a database in undo mode",
                     PostgresErrors.RAISE_PREPARED,
-                    true,
-                    local ? null : RiskKind.LOCAL_MODE_FALLBACK));
+                    true));
             return;
         }
         if (limit == 0) {

@@ -32,11 +32,12 @@ public interface DatabaseAdapter {
     }
 
     /**
-     * Returns why two-phase mode should be used only if the application asks for it. Empty if the server can prepare,
-     * and a transaction in this database alone can then do all that it can in local mode.
+     * Returns why local mode should be used if the application has left the choice to Nemcon; empty for two-phase mode.
+     * An application's only resource stays local unless its transactions can do all in two-phase mode that they can in
+     * local mode.
      */
     default String reasonToStayLocal(AdapterSettings settings) throws SQLException {
-        return "two-phase commit restricts what a transaction may do in this database, so it has to be selected with mode=two-phase";
+        return settings.isOnlyResource() ? "two-phase commit restricts what a transaction may do in this database" : "";
     }
 
     /** Opens a side connection with the URL and the properties that the application has given for its own. */

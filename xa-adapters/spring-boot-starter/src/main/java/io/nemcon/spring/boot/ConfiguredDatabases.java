@@ -2,11 +2,11 @@ package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.agent.ResourceAddress;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.DatabaseResourceAdapter;
@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -33,6 +35,8 @@ import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredDatabases.class);
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
 
@@ -126,7 +130,7 @@ final class ConfiguredDatabases {
     }
 
     private HikariDataSource migrationPool(String resource, String prefix, DatabaseProperties wanted) {
-        HikariDataSource pool = plainPool(new HikariDataSource(), resource + "-migrations", prefix, wanted);
+        HikariDataSource pool = plainPool(resource + "-migrations", prefix, wanted);
         pool.setMinimumIdle(1);
         pool.setMaximumPoolSize(MIGRATION_CONNECTIONS);
         pool.setAutoCommit(true);
@@ -135,12 +139,18 @@ final class ConfiguredDatabases {
 
     /** Opens a pool that takes no part in transactions, such as that of a standby. */
     HikariDataSource openOutside(String name, String prefix) {
-        return closedLast.add(
-                plainPool(new UnenlistedDataSources(nemcon).newPool(name), name, prefix, propertiesOf(prefix)));
+        listAsOutside(name);
+        return closedLast.add(plainPool(name, prefix, propertiesOf(prefix)));
+    }
+
+    /** Lists a data source with {@code enlist=false} in the summary at start-up. */
+    void listAsOutside(String name) {
+        RiskRegistry.of(nemcon.risks()).log().resourceOpened(name, "outside of transactions (enlist=false)");
     }
 
     /** The pool connects when it is first used. */
-    private HikariDataSource plainPool(HikariDataSource pool, String name, String prefix, DatabaseProperties wanted) {
+    private HikariDataSource plainPool(String name, String prefix, DatabaseProperties wanted) {
+        HikariDataSource pool = new HikariDataSource();
         pool.setPoolName(name);
         configure(pool, prefix, wanted);
         wanted.getProperties().forEach(pool::addDataSourceProperty);
@@ -195,35 +205,15 @@ final class ConfiguredDatabases {
                 builder(resource, prefix).borrowFrom(pool));
     }
 
-    /** Like {@link #borrowingWithoutLogin}, for a database that has refused two-phase mode for this reason. */
-    NemconDataSource borrowingInLocalMode(DataSource pool, String resource, String prefix, String why) {
-        DatabaseProperties wanted = propertiesOf(prefix);
-        boolean asked = wanted.getMode() == Mode.LOCAL;
-        wanted.setMode(Mode.LOCAL);
-        NemconDataSource database = create(
+    private static void logLocalMode(String resource, String prefix, String why) {
+        LOG.warn(
+                "The data source of resource {} takes part in local mode: {}. A transaction that uses it together with"
+                        + " another such data source fails. If it is a read replica, set {}.enlist=false. A database"
+                        + " without an adapter can prepare if {}.xa-data-source names its driver's XADataSource.",
                 resource,
+                JdbcPasswords.masked(why),
                 prefix,
-                wanted,
-                own -> PoolLogin.copyLimits(pool, own),
-                builder(resource, prefix).borrowFrom(pool));
-        if (!asked) {
-            checkLocalMode(resource, prefix, why);
-        }
-        return database;
-    }
-
-    private void checkLocalMode(String resource, String prefix, String why) {
-        RiskRegistry.of(nemcon.risks())
-                .check(
-                        RiskKind.LOCAL_MODE_FALLBACK,
-                        resource,
-                        "The data source of resource " + resource + " does not use two-phase commit: " + why
-                                + ". It takes part in local mode, so a transaction"
-                                + " that uses it together with another such data source fails. If it is a read replica, set "
-                                + prefix + ".enlist=false. Otherwise remove the cause, or set " + prefix
-                                + ".mode=local to accept this."
-                                + " A database without an adapter can prepare if " + prefix
-                                + ".xa-data-source names its driver's XADataSource");
+                prefix);
     }
 
     /** Opens a database that pools the connections of a data source of the application. */
@@ -273,7 +263,7 @@ final class ConfiguredDatabases {
             }
         }
         Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
-        builder.preferTwoPhase(why -> checkLocalMode(resource, prefix, why));
+        builder.preferTwoPhase(why -> logLocalMode(resource, prefix, why));
         builder.onlyResource(isOnlyResource(resource))
                 .verifyTimeout(wanted.getVerifyTimeout())
                 .answerTimeout(wanted.getAnswerTimeout())

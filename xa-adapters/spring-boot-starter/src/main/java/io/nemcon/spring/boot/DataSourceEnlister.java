@@ -78,42 +78,6 @@ final class DataSourceEnlister {
         }
     }
 
-    /** Like {@link #enlist}, for a bean. One that stays outside of transactions is watched for their writes. */
-    DataSource enlistBean(DataSource bean, String name) {
-        DataSource enlisted = enlist(bean, name);
-        if (!excluded.contains(enlisted) || isEnlisted(enlisted)) {
-            return enlisted;
-        }
-        if (enlisted instanceof DelegatingDataSource || Router.of(enlisted) != null) {
-            if (!hasWatchedTargets(enlisted)) {
-                new UnenlistedDataSources(nemcon).listUnwatchedWrapper(name);
-            }
-            return enlisted;
-        }
-        DataSource watched = new UnenlistedDataSources(nemcon).watch(enlisted, name);
-        excluded.add(watched);
-        known.put(watched, watched);
-        return watched;
-    }
-
-    /** A target that is a bean is watched, or is listed under its own name. */
-    private boolean hasWatchedTargets(@Nullable DataSource source) {
-        if (source instanceof DelegatingDataSource wrapper) {
-            return hasWatchedTargets(wrapper.getTargetDataSource());
-        }
-        if (source == null || source instanceof DataSourceProxies.Enlisting) {
-            return true;
-        }
-        Router router = Router.of(source);
-        return router == null
-                ? hasSeen(source) || isEnlisted(source)
-                : router.targets().values().stream().allMatch(this::hasWatchedTargets);
-    }
-
-    boolean hasSeen(DataSource source) {
-        return known.containsKey(source) || known.containsValue(source);
-    }
-
     /** Whether the application has set {@code enlist=false} for it, or for the data source that it wraps. */
     boolean isExcluded(DataSource source) {
         return excluded.contains(source)
@@ -126,6 +90,7 @@ final class DataSourceEnlister {
         DatabaseProperties wanted = databases.propertiesOf(databases.prefixOf(name));
         if (!wanted.isEnlist()) {
             excluded.add(source);
+            databases.listAsOutside(name);
             return source;
         }
         if (source instanceof DataSourceProxies.Enlisting) {

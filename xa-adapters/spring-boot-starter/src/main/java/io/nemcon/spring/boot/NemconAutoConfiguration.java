@@ -121,7 +121,8 @@ public class NemconAutoConfiguration {
                     .config(application, folders::take)
                     .metrics(Measured.by(sinks.orderedStream().toList())));
         } catch (RuntimeException failed) {
-            UnknownProperties.find(environment).values().forEach(LOG::warn); // A typing error may be the cause.
+            // A typing error may be the cause.
+            UnknownProperties.find(environment).forEach(unknown -> LOG.warn(unknown.message()));
             throw failed;
         }
     }
@@ -224,8 +225,9 @@ public class NemconAutoConfiguration {
     }
 
     @Bean
-    static OtherTransactionManagers nemconOtherTransactionManagers(ListableBeanFactory beans) {
-        return new OtherTransactionManagers(beans);
+    static OtherTransactionManagers nemconOtherTransactionManagers(
+            ConfigurableListableBeanFactory beans, Environment environment) {
+        return new OtherTransactionManagers(beans, environment);
     }
 
     @Bean

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,15 @@ public class NemconProperties {
         SEPARATE,
         JOIN;
 
+        /** Returns empty if the application has not chosen. */
+        static Optional<OwnManagers> chosenIn(Environment environment) {
+            return Optional.ofNullable(Binder.get(environment)
+                    .bind("nemcon.transaction-managers", OwnManagers.class)
+                    .orElse(null));
+        }
+
         static boolean join(Environment environment) {
-            return Binder.get(environment)
-                            .bind("nemcon.transaction-managers", OwnManagers.class)
-                            .orElse(SEPARATE)
-                    == JOIN;
+            return chosenIn(environment).equals(Optional.of(JOIN));
         }
     }
 
@@ -92,8 +97,9 @@ public class NemconProperties {
     private Map<String, DatabaseProperties> datasource = new LinkedHashMap<>();
 
     /** Whether the application's own JPA and JDBC transaction managers commit separately, or (join) share Nemcon's
-     * transactions, so that a method of one manager and the methods that it calls of others commit atomically. */
-    private OwnManagers transactionManagers = OwnManagers.SEPARATE;
+     * transactions, so that a method of one manager and the methods that it calls of others commit atomically. An
+     * application with such managers and several resources has to set it. */
+    private @Nullable OwnManagers transactionManagers;
 
     /**
      * Whether a set-up or a statement with which data can go wrong is stopped (refuse), or is only reported
@@ -235,7 +241,7 @@ public class NemconProperties {
         this.datasource = datasource;
     }
 
-    public OwnManagers getTransactionManagers() {
+    public @Nullable OwnManagers getTransactionManagers() {
         return transactionManagers;
     }
 

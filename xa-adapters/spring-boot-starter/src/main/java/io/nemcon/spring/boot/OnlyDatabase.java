@@ -1,8 +1,12 @@
 package io.nemcon.spring.boot;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -65,14 +69,31 @@ class OnlyDatabase {
     private static final Set<String> NEED_OWN_POOL =
             Set.of("undotables", "xadatasource", "properties", "flyway", "liquibase");
 
+    /** The keys below which Spring Boot has the settings of other pools than HikariCP, by their classes. */
+    private static final Map<String, String> KEYS_OF_POOLS = Map.of(
+            "org.apache.tomcat.jdbc.pool.DataSource", "tomcat",
+            "org.apache.commons.dbcp2.BasicDataSource", "dbcp2",
+            "oracle.ucp.jdbc.PoolDataSourceImpl", "oracleucp");
+
     @Bean(name = BEAN, destroyMethod = "")
-    NemconDataSource dataSource(ConfiguredDatabases databases, ResourceNames names, Environment environment) {
+    NemconDataSource dataSource(
+            Nemcon nemcon, ConfiguredDatabases databases, ResourceNames names, Environment environment) {
         boolean hikari = HikariDataSource.class.getName().equals(environment.getProperty(PREFIX + ".type"));
         List<ConfigurationPropertyName> ignored = PropertyNames.below(environment, PREFIX).stream()
                 .filter(name -> !APPLIED.contains(keyOf(name)))
                 .filter(name -> !(hikari && keyOf(name).equals("type")))
                 .distinct()
                 .toList();
+        for (ConfigurationPropertyName name : ignored) {
+            if (isOfChosenPool(name, environment) && UnknownProperties.isVitalPoolSetting(name.subName(3))) {
+                RiskRegistry.of(nemcon.risks())
+                        .check(
+                                RiskKind.UNKNOWN_PROPERTY,
+                                name.toString(),
+                                "the property " + name + " has no effect, because Nemcon creates this pool itself. Move"
+                                        + " the setting to " + PREFIX + ".hikari.*");
+            }
+        }
         if (!ignored.isEmpty()) {
             LOG.warn(
                     "{} have no effect: Nemcon creates this pool itself, from the URL and {}.hikari.*",
@@ -80,6 +101,12 @@ class OnlyDatabase {
                     PREFIX);
         }
         return databases.open(names.database(), PREFIX);
+    }
+
+    /** Whether the property would take effect without Nemcon, on the pool that the application has selected. */
+    private static boolean isOfChosenPool(ConfigurationPropertyName name, Environment environment) {
+        String type = environment.getProperty(PREFIX + ".type", "");
+        return keyOf(name).equals(KEYS_OF_POOLS.get(type));
     }
 
     private static String keyOf(ConfigurationPropertyName name) {

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.jpa.Enlistments;
@@ -8,6 +9,8 @@ import io.nemcon.spring.boot.risk.BeanWatcher;
 import io.nemcon.spring.boot.routing.Routers;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
 /**
@@ -29,6 +33,9 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
 
     /** Beans that were left alone because no JTA transaction manager was declared. */
     private final List<String> left = new CopyOnWriteArrayList<>();
+
+    /** Lazy beans that count as resources until they are created. */
+    private final Set<String> expected = ConcurrentHashMap.newKeySet();
 
     private @Nullable DataSourceEnlister enlister;
 
@@ -58,6 +65,9 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
     @Override
     protected Object watch(Object bean, String name) {
         DataSource source = (DataSource) bean;
+        if (expected.remove(name)) { // It may turn out to be a wrapper. A database counts itself when it is opened.
+            risks().resourceClosed(beans.getBean(ResourceNames.class).ofDataSource(name));
+        }
         if (source instanceof NemconDataSource) {
             return bean;
         }
@@ -68,7 +78,7 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
             }
             return bean;
         }
-        DataSource enlisted = enlister().enlistBean(source, name);
+        DataSource enlisted = enlister().enlist(source, name);
         if (enlisted != source) {
             // its pool is closed after the client, so that open transactions can end
             beans.registerDependentBean(name, NemconAutoConfiguration.CLOSED_LAST);
@@ -119,6 +129,13 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
                     "Remove that transaction manager bean, so that Nemcon's is used, or declare its type as"
                             + " JtaTransactionManager.");
         }
+        if (isNemconInCharge()) {
+            expected.addAll(new DeclaredResources(beans, beans.getBean(Environment.class)).expectLazyOnes(risks()));
+        }
+    }
+
+    private RiskRegistry risks() {
+        return RiskRegistry.of(beans.getBean(Nemcon.class).risks());
     }
 
     private DataSourceEnlister enlister() {

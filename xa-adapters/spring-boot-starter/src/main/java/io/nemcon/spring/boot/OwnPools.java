@@ -53,14 +53,13 @@ record OwnPools(ConfiguredDatabases databases) {
         try {
             return DataSourceProxies.of(pool, databases.borrowingFrom(pool, login, resource, prefix));
         } catch (DatabaseRefusedException refused) {
-            boolean replica = isReplica(pool);
-            String why = replica ? "its database is read-only" : String.valueOf(refused.getMessage());
             if (hasLocalModeAsFallback(pool, login, prefix)) {
-                return DataSourceProxies.of(pool, databases.borrowingInLocalMode(pool, resource, prefix, why));
+                return DataSourceProxies.of(pool, databases.borrowingWithoutLogin(pool, resource, prefix));
             }
-            if (replica) {
+            if (isReplica(pool)) {
                 throw new UnsafeBeanException(
-                        "The data source '" + name + "' can't take part in transactions, because " + why + ".",
+                        "The data source '" + name
+                                + "' can't take part in transactions, because its database is read-only.",
                         "If it is a read replica, set " + prefix + ".enlist=false. Otherwise point it at the primary.");
             }
             throw refused;
@@ -111,13 +110,12 @@ record OwnPools(ConfiguredDatabases databases) {
             settings = PoolSettingsReader.copyOf(pool, login);
         } catch (PoolSettingsReader.UnsupportedSettingException noCopy) {
             String prefix = databases.prefixOf(name);
-            String why =
-                    "for H2 and for a list of servers Nemcon needs a pool of its own, which can't have the setting "
-                            + noCopy.getMessage();
             if (!allowsLocalMode(prefix)) {
-                throw new SQLException(why + "; remove that setting, or set " + prefix + ".mode=local");
+                throw new SQLException("for H2 and for a list of servers Nemcon needs a pool of its own, which can't"
+                        + " have the setting " + noCopy.getMessage() + "; remove that setting, or set " + prefix
+                        + ".mode=local");
             }
-            return DataSourceProxies.of(pool, databases.borrowingInLocalMode(pool, resource, prefix, why));
+            return DataSourceProxies.of(pool, databases.borrowingWithoutLogin(pool, resource, prefix));
         }
         NemconDataSource database = databases.inPlaceOf(settings, resource, databases.prefixOf(name));
         if (!(pool instanceof HikariDataSource hikari)) {

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Chooses the named database that JPA and injection by type use. Configuration files and command-line arguments have an
@@ -57,10 +59,10 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
         }
         String first = firstOf(names, replacedBelow -> {});
         String unused = environment.containsProperty(OnlyDatabase.PREFIX + ".url")
-                ? " Because of those beans, Spring Boot creates no pool for " + OnlyDatabase.PREFIX + "."
+                ? ", and Spring Boot creates no pool for " + OnlyDatabase.PREFIX
                 : "";
         onGuess.accept(new Guess("none of the application's own DataSource beans " + ownBeans + " is primary, so JPA,"
-                + " the migrations and each DataSource without a qualifier use '" + first + "'." + unused + " Set "
+                + " the migrations and each DataSource without a qualifier use '" + first + "'" + unused + ". Set "
                 + propertyOf(first) + "=true to confirm this, or mark one of the beans with @Primary"));
         return first;
     }
@@ -73,23 +75,23 @@ record PrimaryDatabase(Environment environment, @Nullable ApplicationArguments a
         List<String> rivals =
                 names.stream().filter(name -> defines(source, name)).toList();
         Object underlying = source.getUnderlyingSource();
-        if (rivals.size() == 1 || underlying instanceof OriginTrackedMapPropertySource) {
+        if (rivals.size() == 1 || keepsOrder(underlying)) {
             return names.get(0);
         }
-        boolean ordered = underlying instanceof CommandLinePropertySource && arguments != null;
-        String first = ordered
-                ? rivals.stream().min(Comparator.comparingLong(this::position)).orElseThrow()
-                : names.get(0);
-        if (!ordered) {
-            onGuess.accept(new Guess("the databases " + rivals + " are configured in no particular order, so '" + first
-                    + "' is the primary one by chance; JPA and each DataSource without a qualifier use it. Set "
-                    + propertyOf(first) + "=true, or that of another one"));
-        } else if (!first.equals(names.get(0))) {
-            onGuess.accept(new Guess("'" + first + "' is the primary database, because its argument comes first; older"
-                    + " Nemcon versions chose '" + names.get(0) + "'. Set " + propertyOf(first)
-                    + "=true to confirm this, or set primary=true for another database"));
+        if (underlying instanceof CommandLinePropertySource && arguments != null) {
+            return rivals.stream().min(Comparator.comparingLong(this::position)).orElseThrow();
         }
+        String first = names.get(0);
+        onGuess.accept(new Guess("the databases " + rivals + " are configured in no particular order, so '" + first
+                + "' is the one that JPA and each DataSource without a qualifier use, by chance. Set "
+                + propertyOf(first) + "=true, or that of another one"));
         return first;
+    }
+
+    /** Files keep the order of their properties, and so do the properties that a test lists. */
+    private static boolean keepsOrder(@Nullable Object source) {
+        return source instanceof OriginTrackedMapPropertySource
+                || source instanceof MapPropertySource map && map.getSource() instanceof LinkedHashMap;
     }
 
     static String propertyOf(String name) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -32,7 +32,10 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Finds properties below {@code nemcon} that have no effect, and names the nearest one that has. */
+/**
+ * Finds properties below {@code nemcon} that have no effect, and names the nearest one that has. Only a near miss is a
+ * risk, because the application may keep values of its own there, and other programs their variables.
+ */
 final class UnknownProperties {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
@@ -46,8 +49,18 @@ final class UnknownProperties {
     private static final Pattern PROPERTY =
             Pattern.compile("\"name\": \"(nemcon\\.[a-z.-]+)\",\\s*\"type\": \"([^\"]+)\"");
 
-    /** The most edits by which the name of a variable may differ from that of a property to count as a typing error. */
-    private static final int TYPING_ERRORS_MAX = 2;
+    /** Two short words that differ in two letters are rarely the same word, such as "home" and "name". */
+    private static final int LETTERS_FOR_TWO_ERRORS = 8;
+
+    /** The variables that Kubernetes and Docker set for a service whose name begins with "nemcon". */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile(".*\\.(port([.\\[]\\d+.*)?|service\\.(host|port(\\..*)?))");
+
+    /** The settings of a pool that decide where a statement goes, what it sees, and who can read it. */
+    private static final Pattern VITAL_POOL_SETTING = Pattern.compile("schema|catalog|isolation|initsql|ssl|tls");
+
+    /** @param isMistake whether it was surely meant to take effect, and is not only logged */
+    record Unknown(String property, String message, boolean isMistake) {}
 
     /** @param isMap whether any key may follow the name */
     private record Known(ConfigurationPropertyName name, boolean isMap) {
@@ -69,36 +82,42 @@ final class UnknownProperties {
                     "The names of the properties are not checked, because the starter's " + METADATA + " could not be"
                             + " read. Keep that file when you package the application");
         }
-        find(environment, general)
-                .forEach((property, message) -> risks.report(RiskKind.UNKNOWN_PROPERTY, property, message));
+        for (Unknown unknown : find(environment, general)) {
+            if (unknown.isMistake()) {
+                risks.report(RiskKind.UNKNOWN_PROPERTY, unknown.property(), unknown.message());
+            } else {
+                LOG.warn(unknown.message());
+            }
+        }
     }
 
-    /** Returns a message for each unknown property, by its name. */
-    static Map<String, String> find(Environment environment) {
+    static List<Unknown> find(Environment environment) {
         return find(environment, readMetadata(UnknownProperties.class.getClassLoader()));
     }
 
-    private static Map<String, String> find(Environment environment, List<Known> general) {
-        Map<String, String> messages = new LinkedHashMap<>();
+    private static List<Unknown> find(Environment environment, List<Known> general) {
+        List<ConfigurationPropertyName> set = PropertyNames.below(environment, ROOT.toString());
+        List<Unknown> found = new ArrayList<>();
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (!general.isEmpty() && source instanceof IterableConfigurationPropertySource properties) {
-                properties.stream().filter(ROOT::isAncestorOf).forEach(given -> check(given, source, general)
-                        .ifPresent(nearest -> messages.put(
-                                given.toString(),
-                                "the property " + given + " is unknown and has no effect; the nearest known one is "
-                                        + nearest)));
+                properties.stream().filter(ROOT::isAncestorOf).forEach(given -> check(given, source, general, set)
+                        .ifPresent(found::add));
             }
         }
-        return messages;
+        return found.stream().distinct().toList();
     }
 
-    /** Returns the nearest known name if this one is to be reported. */
-    private static Optional<ConfigurationPropertyName> check(
-            ConfigurationPropertyName given, ConfigurationPropertySource source, List<Known> general) {
+    /** @param set the names of all properties that have a value */
+    private static Optional<Unknown> check(
+            ConfigurationPropertyName given,
+            ConfigurationPropertySource source,
+            List<Known> general,
+            List<ConfigurationPropertyName> set) {
         boolean ofDatabase = DATABASES.isAncestorOf(given);
+        int levelOfKeys = DATABASES.getNumberOfElements() + 1;
         List<Known> known = new ArrayList<>(general);
         if (ofDatabase) {
-            addPropertiesOf(DatabaseProperties.class, given.chop(DATABASES.getNumberOfElements() + 1), known);
+            addPropertiesOf(DatabaseProperties.class, given.chop(levelOfKeys), known);
         }
         if (known.stream().anyMatch(one -> one.covers(given))) {
             return Optional.empty();
@@ -108,14 +127,32 @@ final class UnknownProperties {
                 .min(Comparator.comparing((ConfigurationPropertyName name) -> !name.isAncestorOf(given))
                         .thenComparingInt(name -> distance(name, given)))
                 .orElseThrow();
-        if (!isSharedWithOtherPrograms(source)) {
-            return Optional.of(nearest);
-        }
+        boolean isMisspelt = isMisspelling(given, nearest);
+        boolean isBelowKnown = nearest.isAncestorOf(given);
+        boolean isShared = isSharedWithOtherPrograms(source);
         // A variable has an underscore for a hyphen too, so its name cannot be split into elements.
-        int distance = distance(nearest, given);
-        boolean meantAsProperty = distance <= TYPING_ERRORS_MAX || nearest.isAncestorOf(given);
         boolean mayBeBound = ofDatabase || known.stream().anyMatch(one -> distance(one.name(), given) == 0);
-        return meantAsProperty && !mayBeBound ? Optional.of(nearest) : Optional.empty();
+        if (isShared
+                && (mayBeBound
+                        || !(isMisspelt || isBelowKnown)
+                        || SERVICE_LINK.matcher(given.toString()).matches())) {
+            return Optional.empty();
+        }
+        boolean isNearMiss = (isMisspelt || isBelowKnown && !isShared) && !set.contains(nearest);
+        return Optional.of(new Unknown(
+                given.toString(),
+                "the property " + given + " is unknown and has no effect; the nearest known one is " + nearest,
+                isNearMiss || ofDatabase && isVitalPoolSetting(given.subName(levelOfKeys))));
+    }
+
+    /** Whether the data or its secrecy depends on the setting of a pool that has this key. */
+    static boolean isVitalPoolSetting(ConfigurationPropertyName key) {
+        return VITAL_POOL_SETTING.matcher(letters(key)).find();
+    }
+
+    private static boolean isMisspelling(ConfigurationPropertyName given, ConfigurationPropertyName known) {
+        boolean isLong = known.getLastElement(Form.UNIFORM).length() >= LETTERS_FOR_TWO_ERRORS;
+        return distance(known, given) <= (isLong ? 2 : 1);
     }
 
     /** The command line, Kubernetes and Maven also have variables and system properties with this prefix. */
@@ -168,21 +205,26 @@ final class UnknownProperties {
         }
     }
 
-    /** Returns the Levenshtein distance of the names' letters and digits. */
+    /** Counts the letters and digits that are missing, extra, wrong, or swapped with their neighbour. */
     private static int distance(ConfigurationPropertyName first, ConfigurationPropertyName second) {
         String from = letters(first);
         String to = letters(second);
-        int[] row = new int[to.length() + 1];
-        Arrays.setAll(row, column -> column);
-        for (int i = 0; i < from.length(); i++) {
-            int diagonal = row[0]++;
-            for (int j = 0; j < to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i) == to.charAt(j) ? 0 : 1);
-                diagonal = row[j + 1];
-                row[j + 1] = Math.min(replaced, Math.min(row[j], row[j + 1]) + 1);
+        int[][] edits = new int[from.length() + 1][to.length() + 1];
+        Arrays.setAll(edits[0], column -> column);
+        for (int i = 1; i <= from.length(); i++) {
+            edits[i][0] = i;
+            for (int j = 1; j <= to.length(); j++) {
+                int replaced = edits[i - 1][j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                edits[i][j] = Math.min(replaced, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
+                if (i > 1
+                        && j > 1
+                        && from.charAt(i - 1) == to.charAt(j - 2)
+                        && from.charAt(i - 2) == to.charAt(j - 1)) {
+                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+                }
             }
         }
-        return row[to.length()];
+        return edits[from.length()][to.length()];
     }
 
     private static String letters(ConfigurationPropertyName name) {

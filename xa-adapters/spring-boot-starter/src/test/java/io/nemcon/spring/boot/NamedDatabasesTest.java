@@ -6,7 +6,6 @@ import static org.mockito.Mockito.when;
 
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.Banner;
@@ -17,13 +16,10 @@ import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Which of the named databases an application uses is never a guess that nobody is told of. */
-@ExtendWith(OutputCaptureExtension.class)
 class NamedDatabasesTest {
 
     @ImportAutoConfiguration(NemconAutoConfiguration.class)
@@ -67,24 +63,21 @@ class NamedDatabasesTest {
         application
                 .withInitializer(context -> context.getBeanFactory()
                         .registerSingleton("reports", new DriverManagerDataSource("jdbc:h2:mem:reports")))
+                .withPropertyValues("nemcon.datasource.orders.primary=true")
                 .run(context -> assertThat(context).hasNotFailed().hasBean("orders"));
     }
 
     @Test
-    void propertiesWithoutAnOrderCauseAWarning(CapturedOutput output) {
-        application.withPropertyValues(url("stock")).run(context -> assertThat(context)
-                .hasNotFailed());
-
-        assertThat(output).contains("in no particular order", ".primary=true");
+    void theFirstOfATestsPropertiesNamesThePrimaryDatabase() {
+        application.withPropertyValues(url("archive")).run(context -> assertThat(context.getBean(DataSource.class))
+                .isSameAs(context.getBean("orders")));
     }
 
     @Test
-    void thePropertyChoosesThePrimaryDatabase(CapturedOutput output) {
+    void thePropertyChoosesThePrimaryDatabase() {
         application
                 .withPropertyValues(url("stock"), "nemcon.datasource.stock.primary=true")
                 .run(context -> assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("stock")));
-
-        assertThat(output).doesNotContain("in no particular order");
     }
 
     @ParameterizedTest
@@ -115,8 +108,9 @@ class NamedDatabasesTest {
 
     @Test
     void aDataSourceBeanExcusesAContainerOnlyIfItConnectsToIt() {
-        ApplicationContextRunner withOwnBean = application.withBean(
-                "own", DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own_bean"));
+        ApplicationContextRunner withOwnBean = application
+                .withPropertyValues("nemcon.datasource.orders.primary=true")
+                .withBean("own", DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:own_bean"));
 
         withOwnBean
                 .withBean("postgres", JdbcConnectionDetails.class, () -> container("jdbc:postgresql://localhost/test"))

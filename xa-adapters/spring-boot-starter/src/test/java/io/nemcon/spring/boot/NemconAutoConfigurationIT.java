@@ -308,6 +308,20 @@ class NemconAutoConfigurationIT {
     }
 
     @Test
+    void anIsolationLevelThatWouldBeLostWithItsPoolStopsTheStart() {
+        ApplicationContextRunner beside = application.withPropertyValues(
+                "spring.datasource.url=" + url("boot_lost"),
+                "nemcon.datasource.beside.url=" + url("boot_beside_lost"),
+                "spring.datasource.tomcat.default-transaction-isolation=8");
+
+        beside.run(context -> assertThat(context).hasNotFailed());
+        beside.withPropertyValues("spring.datasource.type=org.apache.tomcat.jdbc.pool.DataSource")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("refused risk unknown-property:spring.datasource.tomcat"));
+    }
+
+    @Test
     void aBeanOfTheApplicationCanPrepareThroughItsDriversXaDataSource() {
         application
                 .withBean(

@@ -1,7 +1,6 @@
 package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.mockito.Mockito.mock;
 
@@ -11,7 +10,7 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.risk.RiskPolicy;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -35,12 +35,13 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -101,19 +102,21 @@ class StartupRisksTest {
                         RiskKind.OWN_TRANSACTION_MANAGERS,
                         runner -> runner.withUserConfiguration(HandWrittenManager.class)),
                 mistake(RiskKind.UNKNOWN_PROPERTY, runner -> runner.withPropertyValues("nemcon.gruop=localhost:7650")),
-                mistake(
-                        RiskKind.AMBIGUOUS_PRIMARY_DATABASE,
-                        runner -> runner.withPropertyValues("nemcon.datasource.orders.primary=false")),
-                mistake(
-                        RiskKind.IN_MEMORY_LEDGER,
-                        runner -> runner.withClassLoader(new FilteredClassLoader("org.springframework.test."))));
+                mistake(RiskKind.AMBIGUOUS_PRIMARY_DATABASE, StartupRisksTest::withoutOrder));
+    }
+
+    /** Declares the databases in a source that has no order, as environment variables have none. */
+    private static ApplicationContextRunner withoutOrder(ApplicationContextRunner runner) {
+        Map<String, Object> urls = Map.of("nemcon.datasource.orders.url", url(), "nemcon.datasource.stock.url", url());
+        return runner.withPropertyValues("nemcon.datasource.orders.primary=false")
+                .withInitializer(context ->
+                        context.getEnvironment().getPropertySources().addLast(new MapPropertySource("urls", urls)));
     }
 
     @Test
     void aCorrectApplicationLogsOneSummaryAndNoWarning(CapturedOutput output) {
-        application.withPropertyValues("nemcon.risks=refuse").run(context -> assertThat(
-                        context.getBean(Nemcon.class).risks().list())
-                .isEmpty());
+        application.run(context ->
+                assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
 
         assertThat(output.getAll())
                 .containsSubsequence(
@@ -128,23 +131,23 @@ class StartupRisksTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aRiskIsLoggedOnceInTheSummaryByDefault(
+    void aRiskIsLoggedOnceInTheSummaryIfRisksAreOnlyReported(
             RiskKind kind, UnaryOperator<ApplicationContextRunner> change, CapturedOutput output) {
-        change.apply(application)
-                .run(context -> assertThat(context.getBean(Nemcon.class).risks().needingAttention())
-                        .extracting(Risk::kind)
-                        .containsExactly(kind));
+        change.apply(application).withPropertyValues("nemcon.risks=warn").run(context -> assertThat(
+                        context.getBean(Nemcon.class).risks().needingAttention())
+                .extracting(Risk::kind)
+                .containsExactly(kind));
 
         assertThat(output.getAll())
-                .containsSubsequence("and warns of risks", "resource orders", "risk " + kind.id(), kind.remedy())
-                .containsOnlyOnce(kind.consequence())
+                .containsSubsequence("and warns of risks", "resource orders", "risk " + kind.id())
+                .containsOnlyOnce("to go on as it is")
                 .doesNotContain("no risks found");
     }
 
     @ParameterizedTest
     @MethodSource("mistakes")
     void aRefusedRiskStopsTheStartUnlessItIsAccepted(RiskKind kind, UnaryOperator<ApplicationContextRunner> change) {
-        ApplicationContextRunner refusing = change.apply(application).withPropertyValues("nemcon.risks=refuse");
+        ApplicationContextRunner refusing = change.apply(application);
 
         refusing.run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
                 .extracting(refused -> refused.risk().kind())
@@ -155,28 +158,6 @@ class StartupRisksTest {
                         .containsExactly(Risk.Status.ACCEPTED));
     }
 
-    @Test
-    void aLocalManagerThatIsNoBeanMayWriteOnlyToItsOwnDatabase() {
-        application.withPropertyValues("nemcon.risks=refuse").run(context -> {
-            DataSource orders = context.getBean("orders", DataSource.class);
-            JdbcTemplate own = new JdbcTemplate(orders);
-            JdbcTemplate other = new JdbcTemplate(context.getBean("stock", DataSource.class));
-            own.execute("CREATE TABLE entry(id INT)");
-            other.execute("CREATE TABLE entry(id INT)");
-            TransactionTemplate local = new TransactionTemplate(new DataSourceTransactionManager(orders));
-            local.executeWithoutResult(status -> own.update("INSERT INTO entry VALUES (1)"));
-            assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
-
-            assertThatThrownBy(() -> local.executeWithoutResult(status -> {
-                        own.update("INSERT INTO entry VALUES (2)");
-                        other.update("INSERT INTO entry VALUES (2)");
-                    }))
-                    .hasMessageContaining(RiskKind.OWN_TRANSACTION_MANAGERS.id());
-            assertThat(own.queryForList("SELECT id FROM entry", Integer.class)).containsExactly(1);
-            assertThat(other.queryForList("SELECT id FROM entry")).isEmpty();
-        });
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"audit", "stock"})
     void aNamedDatabaseDoesNotTakeThePlaceOfAnOwnDataSourceUnasked(String primary) {
@@ -185,7 +166,6 @@ class StartupRisksTest {
                 .withUserConfiguration(OwnPool.class)
                 .withPropertyValues(
                         "nemcon.in-memory=true",
-                        "nemcon.risks=refuse",
                         "spring.datasource.url=" + url(),
                         "nemcon.datasource.stock.url=" + url());
 
@@ -204,49 +184,100 @@ class StartupRisksTest {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
                 .withUserConfiguration(QualifiedPool.class)
-                .withPropertyValues(
-                        "nemcon.in-memory=true", "nemcon.risks=refuse", "nemcon.datasource.stock.url=" + url())
+                .withPropertyValues("nemcon.in-memory=true", "nemcon.datasource.stock.url=" + url())
                 .run(context ->
                         assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
     }
 
     @Test
-    void anAcceptedRiskNeedsAKnownId() {
+    void anUnknownIdAmongTheAcceptedRisksIsAWarning(CapturedOutput output) {
         application.withPropertyValues("nemcon.accepted-risks=unforced-comits").run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("'unforced-comits', which is not the id of a risk"));
+                .hasNotFailed());
+
+        assertThat(output).containsPattern("WARN.*'unforced-comits', which is not the id of a risk");
     }
 
     @Test
     void anOwnClientThatOnlyWarnsIsRefusedIfThePropertyAsksForMore() {
         application
-                .withBean(Nemcon.class, () -> Nemcon.open(NemconConfig.inMemory()))
+                .withBean(
+                        Nemcon.class, () -> Nemcon.open(NemconConfig.inMemory().risks(RiskPolicy.WARN)))
                 .withPropertyValues("nemcon.risks=refuse")
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("own Nemcon bean only warns"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTransactionMayOnlyReadThroughADataSourceThatIsNotEnlisted(boolean ownBean) {
+    void aWriteThroughADataSourceThatIsNotEnlistedCommitsByItselfAndIsNoRisk(boolean ownBean) {
         (ownBean
                         ? application.withUserConfiguration(OwnPool.class)
                         : application.withPropertyValues("nemcon.datasource.audit.url=" + url()))
-                .withPropertyValues("nemcon.risks=refuse", "nemcon.datasource.audit.enlist=false")
+                .withPropertyValues("nemcon.datasource.audit.enlist=false")
                 .run(context -> {
                     JdbcTemplate audit = new JdbcTemplate(context.getBean("audit", HikariDataSource.class));
-                    TransactionTemplate transaction =
-                            new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
                     audit.execute("CREATE TABLE entry(id INT)");
-                    audit.update("INSERT INTO entry VALUES (1)");
-                    transaction.executeWithoutResult(status -> audit.queryForList("SELECT id FROM entry"));
-                    assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
 
-                    assertThatThrownBy(() -> transaction.executeWithoutResult(
-                                    status -> audit.update("INSERT INTO entry VALUES (2)")))
-                            .hasRootCauseInstanceOf(RiskRefusedException.class)
-                            .hasMessageContaining(RiskKind.CONNECTION_OUTSIDE_TRANSACTION.id() + ":audit");
+                    new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                            .executeWithoutResult(status -> {
+                                audit.update("INSERT INTO entry VALUES (1)");
+                                status.setRollbackOnly();
+                            });
+
                     assertThat(audit.queryForList("SELECT id FROM entry", Integer.class))
                             .containsExactly(1);
+                    assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
+                });
+    }
+
+    @Test
+    void aLedgerInMemoryOutsideOfTestsIsANote() {
+        application
+                .withClassLoader(new FilteredClassLoader("org.springframework.test."))
+                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
+                        .extracting(Risk::kind, Risk::status)
+                        .containsExactly(tuple(RiskKind.IN_MEMORY_LEDGER, Risk.Status.NOTE)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nemcon.transaction-managers=separate", "nemcon.datasource.stock.enlist=false"})
+    void anOwnManagerIsNoRiskIfItIsMeantToBeSeparateOrHasTheOnlyResource(String property) {
+        application
+                .withUserConfiguration(OwnManager.class)
+                .withPropertyValues(property)
+                .run(context ->
+                        assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
+    }
+
+    static class WrappedPool extends OwnPool {
+        @Bean
+        @Primary
+        DataSource wrapper(@Qualifier("audit") DataSource audit) {
+            return new DelegatingDataSource(audit);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void eachEnlistedDatabaseCountsOnceFromTheStartAlsoIfItIsLazy(boolean lazy, boolean enlistsSecond) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(NemconAutoConfiguration.class))
+                .withUserConfiguration(WrappedPool.class)
+                .withInitializer(context -> {
+                    if (lazy) {
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+                    }
+                })
+                .withPropertyValues(
+                        "nemcon.in-memory=true",
+                        "nemcon.datasource.stock.url=" + url(),
+                        "nemcon.datasource.stock.enlist=" + enlistsSecond)
+                .run(context -> {
+                    RiskRegistry risks =
+                            RiskRegistry.of(context.getBean(Nemcon.class).risks());
+                    assertThat(risks.hasSeveralResources()).isEqualTo(enlistsSecond);
+
+                    assertThat(context.getBeansOfType(DataSource.class)).hasSize(3);
+                    assertThat(risks.hasSeveralResources()).isEqualTo(enlistsSecond);
                 });
     }
 
@@ -256,7 +287,6 @@ class StartupRisksTest {
         change.apply(application)
                 .withInitializer(context ->
                         context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
-                .withPropertyValues("nemcon.risks=refuse")
                 .run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
                         .extracting(refused -> refused.risk().kind())
                         .isEqualTo(kind));
@@ -286,74 +316,6 @@ class StartupRisksTest {
                     .extracting(Risk::key, Risk::status)
                     .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
         }
-    }
-
-    private static DataSource routerTo(DataSource target) {
-        AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
-            @Override
-            protected Object determineCurrentLookupKey() {
-                return "only";
-            }
-        };
-        router.setTargetDataSources(Map.of("only", target));
-        return router;
-    }
-
-    static Stream<UnaryOperator<DataSource>> wrappers() {
-        return Stream.of(DelegatingDataSource::new, StartupRisksTest::routerTo);
-    }
-
-    @ParameterizedTest
-    @MethodSource("wrappers")
-    void aWrapperThatIsNotEnlistedIsListedIfItsTargetIsNoBean(UnaryOperator<DataSource> wrapper) {
-        application
-                .withBean("audit", DataSource.class, () -> wrapper.apply(new DriverManagerDataSource(url())))
-                .withPropertyValues("nemcon.risks=refuse", "nemcon.datasource.audit.enlist=false")
-                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
-                        .extracting(Risk::key, Risk::status)
-                        .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
-    }
-
-    static class WrappedPool {
-        @Bean
-        DataSource wrapper(@Qualifier("audit") DataSource audit) {
-            return new DelegatingDataSource(audit);
-        }
-    }
-
-    @Test
-    void aWrapperThatIsNotEnlistedIsNoRiskIfItsTargetIsAWatchedBean() {
-        application
-                .withUserConfiguration(OwnPool.class, WrappedPool.class)
-                .withPropertyValues(
-                        "nemcon.risks=refuse",
-                        "nemcon.datasource.audit.enlist=false",
-                        "nemcon.datasource.wrapper.enlist=false")
-                .run(context ->
-                        assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
-    }
-
-    @Test
-    void aTransactionThatARouterSendsToATargetThatIsNotEnlistedMayOnlyRead() {
-        application
-                .withBean(
-                        "audit",
-                        DataSource.class,
-                        () -> routerTo(new DriverManagerDataSource(url() + ";DB_CLOSE_DELAY=-1")))
-                .withPropertyValues("nemcon.risks=refuse", "nemcon.datasource.audit-only.enlist=false")
-                .run(context -> {
-                    JdbcTemplate audit = new JdbcTemplate(context.getBean("audit", DataSource.class));
-                    TransactionTemplate transaction =
-                            new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
-                    audit.execute("CREATE TABLE entry(id INT)");
-                    transaction.executeWithoutResult(status -> audit.queryForList("SELECT id FROM entry"));
-                    assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
-
-                    assertThatThrownBy(() -> transaction.executeWithoutResult(
-                                    status -> audit.update("INSERT INTO entry VALUES (1)")))
-                            .hasMessageContaining("connection-outside-transaction:audit:only");
-                    assertThat(audit.queryForList("SELECT id FROM entry")).isEmpty();
-                });
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nemcon.client.NemconConfig;
+import io.nemcon.spring.boot.UnknownProperties.Unknown;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,21 +22,23 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 class UnknownPropertiesTest {
 
-    private static Set<String> ofFile(String name) {
+    private static List<Unknown> ofFile(String... names) {
         StandardEnvironment environment = new StandardEnvironment();
-        environment.getPropertySources().addFirst(new MapPropertySource("file", Map.of(name, "1")));
+        for (String name : names) {
+            environment.getPropertySources().addFirst(new MapPropertySource(name, Map.of(name, "1")));
+        }
         ConfigurationPropertySources.attach(environment);
-        return Set.copyOf(UnknownProperties.find(environment).values());
+        return UnknownProperties.find(environment);
     }
 
-    private static Set<String> ofVariable(String name) {
+    private static List<Unknown> ofVariable(String name) {
         StandardEnvironment environment = new StandardEnvironment();
         String source = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         environment
                 .getPropertySources()
                 .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, "1")));
         ConfigurationPropertySources.attach(environment);
-        return Set.copyOf(UnknownProperties.find(environment).values());
+        return UnknownProperties.find(environment);
     }
 
     @ParameterizedTest
@@ -48,7 +51,12 @@ class UnknownPropertiesTest {
         "nemcon.datasource.orders.hikari.max-pool-size, nemcon.datasource.orders.hikari.maximum-pool-size"
     })
     void anUnknownPropertyIsReportedWithTheNearestOne(String given, String nearest) {
-        assertThat(ofFile(given)).singleElement().asString().contains(given).endsWith(nearest);
+        assertThat(ofFile(given))
+                .singleElement()
+                .extracting(Unknown::message)
+                .asString()
+                .contains(given)
+                .endsWith(nearest);
     }
 
     @ParameterizedTest
@@ -70,6 +78,11 @@ class UnknownPropertiesTest {
     @ParameterizedTest
     @CsvSource({
         "NEMCON_GROUP_NODES, 1",
+        "NEMCON_PORT, 0",
+        "NEMCON_HOME, 0",
+        "NEMCON_GROUP_PORT, 0",
+        "NEMCON_GROUP_PORT_7650_TCP_ADDR, 0",
+        "NEMCON_GROUP_SERVICE_HOST, 0",
         "NEMCON_GROPU, 1",
         "NEMCON_SECRET_FILE, 0",
         "NEMCON_DATASOURCE_ORDERS_URL, 0",
@@ -78,6 +91,33 @@ class UnknownPropertiesTest {
     })
     void aVariableIsReportedOnlyIfItWasMeantAsAProperty(String name, int reports) {
         assertThat(ofVariable(name)).hasSize(reports);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nemcon.gruop, true",
+        "nemcon.group.nodes, true",
+        "nemcon.transacton-timout, true",
+        "nemcon.datasource.orders.schema, true",
+        "nemcon.datasource.orders.tomcat.init-s-q-l, true",
+        "nemcon.datasource.orders.hikari.ssl-mode, true",
+        "nemcon.datasource.schemas.pool-size, false",
+        "nemcon.home, false",
+        "nemcon.version, false"
+    })
+    void onlyANearMissOrAVitalSettingOfAPoolIsAMistake(String given, boolean isMistake) {
+        assertThat(ofFile(given)).extracting(Unknown::isMistake).containsExactly(isMistake);
+    }
+
+    @Test
+    void aSimilarNameIsNoMistakeIfThePropertyItselfIsSetOrANodeHasThatVariable() {
+        assertThat(ofFile("nemcon.groups", "nemcon.group"))
+                .extracting(Unknown::isMistake)
+                .containsExactly(false);
+        assertThat(ofVariable("NEMCON_GROUP_NODES"))
+                .extracting(Unknown::isMistake)
+                .containsExactly(false);
+        assertThat(ofVariable("NEMCON_GROPU")).extracting(Unknown::isMistake).containsExactly(true);
     }
 
     @Test

@@ -14,8 +14,8 @@ import org.springframework.util.ClassUtils;
  */
 public final class CustomDialects {
 
-    public static final String REMEDY = "Move that code into the dialect's prepareTransaction, or into a"
-            + " TransactionExecutionListener bean. Isolation levels and the read-only mode need no dialect.";
+    public static final String REMEDY =
+            "Move that code into the dialect's prepareTransaction, or into a TransactionExecutionListener bean.";
 
     private CustomDialects() {}
 

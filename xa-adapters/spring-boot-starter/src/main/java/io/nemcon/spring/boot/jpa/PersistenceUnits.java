@@ -138,11 +138,11 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
         }
         CustomDialects.skippedCode(unit.getJpaDialect()).ifPresent(skipped -> RiskRegistry.of(
                         beans.getBean(Nemcon.class).risks())
-                .report(
+                .check(
                         RiskKind.CUSTOM_JPA_DIALECT,
                         name,
-                        "the persistence unit '" + name + "' behaves differently with Nemcon, because " + skipped + ". "
-                                + CustomDialects.REMEDY));
+                        "the persistence unit '" + name + "' would skip code of the application, because " + skipped
+                                + ". " + CustomDialects.REMEDY));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         if (isEclipseLink(unit)) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));

@@ -6,7 +6,6 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
@@ -16,10 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The targets of one router: what stands in for each, and whether it is a database of its own. Thread-safe. */
 public final class RouteTargets {
@@ -49,31 +51,33 @@ public final class RouteTargets {
     /** A router that rebuilds its table lacks some targets for a moment. */
     private static final int MISSED_LISTINGS_MAX = 2;
 
-    /** @param place equal for two targets whose statements have the same effect; null if that is not known */
+    /** Is equal for two targets whose statements have the same effect. The URL has no options. */
+    record Place(
+            String url,
+            @Nullable String user,
+            @Nullable String catalog,
+            @Nullable String schema,
+            String binaryLog) {}
+
+    /** @param place null if it is not known */
     record Target(
             String key,
             DataSource enlisted,
             boolean takesPart,
-            @Nullable List<?> place,
+            @Nullable Place place,
             AtomicReference<Asked> asked) {
 
-        Target(String key, DataSource enlisted, boolean takesPart, @Nullable List<?> place, Replication replication) {
-            this(key, enlisted, takesPart, place, new AtomicReference<>(new Asked(replication, System.nanoTime())));
-        }
-        /** The first element of a place is the URL without its options, which ends with the database's name. */
-        boolean isOnServerOf(Target other) {
-            return place != null && other.place != null && serverOf(place).equals(serverOf(other.place));
-        }
-
-        private static String serverOf(List<?> place) {
-            String url = String.valueOf(place.get(0));
-            return url.substring(0, url.lastIndexOf('/') + 1);
+        Target(String key, DataSource enlisted, boolean takesPart, @Nullable Place place) {
+            this(key, enlisted, takesPart, place, new AtomicReference<>());
         }
     }
 
     /** @param nanos when the server was asked, by {@link System#nanoTime} */
     record Asked(Replication replication, long nanos) {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(RouteTargets.class);
+
+    private final AtomicBoolean loggedUnknownReplication = new AtomicBoolean();
     private final Router router;
     private final Enlister enlister;
     private final TransactionManager transactions;
@@ -162,21 +166,25 @@ public final class RouteTargets {
         boolean takesPart = enlister.takesPart(plain);
         DataSource enlisted = router.decorate(source, plain);
         if (!takesPart || RoutedDataSource.beneath(plain).isPresent()) {
-            return new Target(key, enlisted, takesPart, null, Replication.NONE);
+            return new Target(key, enlisted, takesPart, null);
         }
         try (Connection connection = Suspension.connect(transactions, plain::getConnection)) {
             DatabaseMetaData server = connection.getMetaData();
             String withoutOptions =
                     String.valueOf(server.getURL()).split("\\?", 2)[0].replace("//localhost", "//127.0.0.1");
-            List<?> place =
-                    Arrays.asList(withoutOptions, server.getUserName(), connection.getCatalog(), schemaOf(connection));
-            Target target = new Target(key, enlisted, true, place, Replication.of(connection));
+            Place place = new Place(
+                    withoutOptions,
+                    server.getUserName(),
+                    connection.getCatalog(),
+                    schemaOf(connection),
+                    Replication.binaryLogOf(connection));
+            Target target = new Target(key, enlisted, true, place);
             if (ReadOnlyServers.refusesWrites(connection)) {
                 readOnlySince.put(target, System.nanoTime());
             }
             return target;
         } catch (SQLException refused) { // Each use will be refused too, with the same reason.
-            return new Target(key, enlisted, true, null, Replication.unknown(refused));
+            return new Target(key, enlisted, true, null);
         }
     }
 
@@ -199,26 +207,56 @@ public final class RouteTargets {
         if (named == home || (named.place() != null && named.place().equals(home.place()))) {
             return Optional.of("both keys lead to the same database");
         }
-        return isStillReadOnly(named) ? Optional.of("that target is read-only") : Optional.empty();
+        if (isStillReadOnly(named)) {
+            return Optional.of("that target is read-only");
+        }
+        return isReplicaOf(home, named) ? Optional.of("that target is a replica") : Optional.empty();
     }
 
-    /** Asks the target's server again if its answer is old. Other threads use that answer in the meantime. */
-    Replication replicationOf(Target target) {
-        Asked last = Objects.requireNonNull(target.asked().get());
+    private boolean isReplicaOf(Target home, Target named) {
+        Place source = home.place();
+        Place copy = named.place();
+        if (source == null || copy == null || source.url().equals(copy.url())) {
+            return false;
+        }
+        return switch (replicationOf(named)) {
+            case NONE -> false;
+            case OF_DATABASE -> true;
+            case OF_SERVER -> Objects.equals(source.catalog(), copy.catalog());
+        };
+    }
+
+    /** Asks the target's server if there is no answer, or an old one. Other threads use that in the meantime. */
+    private Replication replicationOf(Target target) {
+        Asked last = target.asked().get();
         long now = System.nanoTime();
-        if (now - last.nanos() < REPLICATION_TRUSTED_NANOS
-                || RoutedDataSource.beneath(target.enlisted()).isPresent()
-                || !target.asked().compareAndSet(last, new Asked(last.replication(), now))) {
+        if (last != null
+                && (now - last.nanos() < REPLICATION_TRUSTED_NANOS
+                        || !target.asked().compareAndSet(last, new Asked(last.replication(), now)))) {
             return last.replication();
         }
-        Replication current;
+        Replication current = last == null ? Replication.NONE : last.replication();
         try (Connection connection = Suspension.connect(transactions, target.enlisted()::getConnection)) {
-            current = Replication.of(connection);
-        } catch (SQLException unreachable) {
-            current = Replication.unknown(unreachable);
+            current = Replication.of(connection, binaryLogs());
+        } catch (SQLException unanswered) {
+            if (!loggedUnknownReplication.getAndSet(true)) {
+                LOG.warn(
+                        "The routing target '{}' did not tell whether it is a replica. If it is one, give it"
+                                + " enlist=false.",
+                        target.key(),
+                        unanswered);
+            }
         }
         target.asked().set(new Asked(current, now));
         return current;
+    }
+
+    private List<String> binaryLogs() {
+        return all().stream()
+                .map(target -> target.place() == null ? "" : target.place().binaryLog())
+                .filter(log -> !log.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private boolean isStillReadOnly(Target target) {

@@ -2,14 +2,8 @@ package io.nemcon.spring.boot.routing;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.OwnStatements;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.jta.TransactionControl;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
-import io.nemcon.xa.handle.WatchedConnections;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -83,7 +77,6 @@ public final class RoutedDataSource {
     private final String prefix;
     private final Routing routing;
     private final RouteTargets targets;
-    private final RiskRegistry risks;
     private final AtomicBoolean loggedIgnoredSwitch = new AtomicBoolean();
     private volatile boolean behindLazyProxy;
     private volatile boolean servesJpa;
@@ -97,7 +90,6 @@ public final class RoutedDataSource {
     public RoutedDataSource(
             Nemcon nemcon, Router router, String name, String prefix, Routing routing, RouteTargets.Enlister enlister) {
         this.nemcon = nemcon;
-        this.risks = RiskRegistry.of(nemcon.risks());
         this.router = router;
         this.name = name;
         this.prefix = prefix;
@@ -208,15 +200,11 @@ public final class RoutedDataSource {
         }
     }
 
-    /** Reports a switch around an inner transactional method, because JPA may send no statement under that key. */
+    /** Logs a switch around an inner transactional method, because JPA may send no statement under that key. */
     void participate() {
         Routes routes = servesJpa ? routes() : null;
         if (routes != null && routes.home != null) {
-            try {
-                choose(routes);
-            } catch (SQLException refused) {
-                LOG.debug("the transaction is marked for rollback, so its commit will report this", refused);
-            }
+            choose(routes);
         }
     }
 
@@ -241,7 +229,6 @@ public final class RoutedDataSource {
             if (ended != null) {
                 return RoutingConnection.open(this, ended);
             }
-            checkOwnTransaction();
             boolean bypassesFilters =
                     OwnStatements.isConnecting() && !router.changesConnections() && !router.hasOwnTransaction();
             return bypassesFilters ? openForCurrentKey() : null;
@@ -296,7 +283,7 @@ public final class RoutedDataSource {
         }
     }
 
-    private Route choose(Routes routes) throws SQLException {
+    private Route choose(Routes routes) {
         Route home = routes.home;
         if (home == null) {
             home = named(routes);
@@ -310,17 +297,9 @@ public final class RoutedDataSource {
         }
         Optional<String> obstacle = whyNotToFollow(home, named);
         if (obstacle.isEmpty()) {
-            checkNoReplica(home, named);
             return named;
         }
-        if (servesJpa
-                && routing == Routing.AUTO
-                && targets.whyNotToFollow(home.target(), named.target()).isEmpty()) {
-            check(
-                    RiskKind.IGNORED_ROUTING_SWITCH,
-                    name + ":" + named.key(),
-                    describeIgnoredSwitch(home, named, obstacle.get()));
-        } else if (!loggedIgnoredSwitch.getAndSet(true)) {
+        if (!loggedIgnoredSwitch.getAndSet(true)) {
             LOG.info("{} Further switches are not logged.", describeIgnoredSwitch(home, named, obstacle.get()));
         }
         return home;
@@ -334,41 +313,6 @@ public final class RoutedDataSource {
                 + (servesJpa
                         ? "To use both databases in one transaction, declare a persistence unit for each."
                         : "To send each statement to the target of its key, set " + prefix + ".routing=statement.");
-    }
-
-    private void checkNoReplica(Route home, Route named) throws SQLException {
-        if (routing != Routing.AUTO || named.target().isOnServerOf(home.target())) {
-            return;
-        }
-        Replication replication = targets.replicationOf(named.target());
-        String subject = name + ":" + named.key();
-        switch (replication.state()) {
-            case REPLICA ->
-                check(
-                        RiskKind.WRITABLE_REPLICA,
-                        subject,
-                        "a transaction that began on '" + home.key() + "' was switched to '" + named.key()
-                                + "', whose server replicates another one and accepts writes");
-            case UNKNOWN -> risks.notChecked(RiskKind.WRITABLE_REPLICA, subject, replication.reason());
-            case NONE -> risks.withdraw(RiskKind.WRITABLE_REPLICA, subject);
-        }
-    }
-
-    /** A refusal also keeps the transaction from committing, because the application may catch the exception. */
-    private void check(RiskKind kind, String subject, String detail) throws SQLException {
-        try {
-            risks.checkStatement(kind, subject, detail);
-        } catch (SQLException refused) {
-            try {
-                Transaction current = nemcon.transactionManager().getTransaction();
-                if (current != null) {
-                    TransactionControl.of(current).setRollbackOnlyAfterRefusal(refused);
-                }
-            } catch (SystemException unknown) {
-                refused.addSuppressed(unknown);
-            }
-            throw refused;
-        }
     }
 
     private Optional<String> whyNotToFollow(Route home, Route named) {
@@ -416,26 +360,15 @@ public final class RoutedDataSource {
 
     Connection open(Routes routes, Route route) throws SQLException {
         if (routes.inRoutersTransaction) {
-            checkOwnTransaction();
             return Suspension.connect(nemcon.transactionManager(), router::connect);
         }
         try {
-            Connection connection = router.changesConnections()
+            return router.changesConnections()
                     ? router.connect()
                     : route.target().enlisted().getConnection();
-            return route.target().takesPart() ? connection : watchOutsideTransaction(connection, route);
         } catch (SQLNonTransientException refused) {
             throw routes.byRequest.values().stream().allMatch(route::equals) ? refused : withRemedy(refused, route);
         }
-    }
-
-    /** A transaction that begins on a target with {@code enlist=false} stays there, also for its writes. */
-    @SuppressWarnings("ReferenceEquality") // A wrapper is another object.
-    private Connection watchOutsideTransaction(Connection connection, Route route) {
-        boolean isWatched = WatchedConnections.unwatched(connection) != connection;
-        return isWatched
-                ? connection
-                : WatchedConnections.watch(connection, name + ":" + route.key(), nemcon.enlister());
     }
 
     private SQLException withRemedy(SQLException refused, Route route) {
@@ -445,14 +378,5 @@ public final class RoutedDataSource {
                         + ".routing=transaction",
                 refused.getSQLState(),
                 refused);
-    }
-
-    private void checkOwnTransaction() throws SQLException {
-        if (risks.isWorthChecking(RiskKind.DYNAMIC_DATASOURCE_TRANSACTION, name) && router.hasOwnTransaction()) {
-            check(
-                    RiskKind.DYNAMIC_DATASOURCE_TRANSACTION,
-                    name,
-                    "@DSTransactional commits the databases of '" + name + "' one by one, as it does without Nemcon");
-        }
     }
 }

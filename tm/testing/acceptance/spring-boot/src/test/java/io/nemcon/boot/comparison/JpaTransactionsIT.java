@@ -358,6 +358,7 @@ class JpaTransactionsIT {
                 TwoUnits.class,
                 true,
                 "nemcon.datasource.first.url=${first.url}",
+                "nemcon.datasource.first.primary=true",
                 "nemcon.datasource.second.url=${second.url}")) {
             Applications.outside(shop, "second").update("insert into sale (id) values (2)");
             for (int id : new int[] {1, 2}) {

@@ -99,7 +99,7 @@ class PersistenceUnitsIT {
             strings = {
                 BOOTS_POOL,
                 "nemcon.datasource.first.url=${first.url}",
-                BOOTS_POOL + " nemcon.datasource.second.url=${second.url}"
+                BOOTS_POOL + " nemcon.datasource.second.url=${second.url} nemcon.transaction-managers=separate"
             })
     void anOwnManagerKeepsItsTransactions(String databases) {
         try (ConfigurableApplicationContext shop = Applications.start(OwnManager.class, true, databases.split(" "))) {
@@ -175,7 +175,7 @@ class PersistenceUnitsIT {
         }
     }
 
-    /** Follows the advice of the warning. */
+    /** Follows the advice of the refusal. */
     @SuppressWarnings("serial") // like its superclass
     static class PreparingDialect extends HibernateJpaDialect {
         @Override
@@ -205,15 +205,17 @@ class PersistenceUnitsIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aDialectThatBeginsTransactionsIsReportedAndKeepsItsManagerFromJoining(CapturedOutput output) {
-        Applications.start(UnitWithDialect.class, true, BOOTS_POOL).close();
-        assertThat(output).contains(OwnDialect.class.getName() + ", overrides beginTransaction");
-        assertThatThrownBy(() -> Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "nemcon.risks=refuse"))
-                .hasStackTraceContaining("refused risk " + RiskKind.CUSTOM_JPA_DIALECT.id());
+    void aDialectThatBeginsTransactionsIsRefusedAndKeepsItsManagerFromJoining() {
+        assertThatThrownBy(() -> Applications.start(UnitWithDialect.class, true, BOOTS_POOL))
+                .hasStackTraceContaining("refused risk " + RiskKind.CUSTOM_JPA_DIALECT.id())
+                .hasStackTraceContaining(OwnDialect.class.getName() + ", overrides beginTransaction");
 
-        assertThatThrownBy(() ->
-                        Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "nemcon.transaction-managers=join"))
+        assertThatThrownBy(() -> Applications.start(
+                        UnitWithDialect.class,
+                        true,
+                        BOOTS_POOL,
+                        "nemcon.transaction-managers=join",
+                        "nemcon.accepted-risks=" + RiskKind.CUSTOM_JPA_DIALECT.id()))
                 .hasStackTraceContaining("'transactionManager' cannot join, because its JpaDialect");
     }
 
@@ -291,11 +293,12 @@ class PersistenceUnitsIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void onlyAUnitWithAManagerOfItsOwnStaysLocal(CapturedOutput output) {
+    void onlyAUnitWithAManagerOfItsOwnStaysLocal() {
         try (ConfigurableApplicationContext shop = Applications.start(
                 SeveralManagers.class,
                 true,
+                "nemcon.transaction-managers=separate",
+                "nemcon.datasource.first.primary=true",
                 "nemcon.datasource.first.url=${first.url}",
                 "nemcon.datasource.second.url=${second.url}")) {
             EntityManager second = SharedEntityManagerCreator.createSharedEntityManager(
@@ -312,7 +315,6 @@ class PersistenceUnitsIT {
                     });
             assertThat(Applications.sales(shop, "second")).containsExactly("3:0");
         }
-        assertThat(output).contains("Set `nemcon.transaction-managers=join`");
     }
 
     /** Gives each tenant the connections of one data source. */

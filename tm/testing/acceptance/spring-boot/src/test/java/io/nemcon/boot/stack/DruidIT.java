@@ -275,11 +275,11 @@ class DruidIT {
     }
 
     @Test
-    void aPoolWithFiltersWhoseUserMayNotRecoverStillStartsInLocalMode(CapturedOutput output) {
+    void aPoolWithFiltersWhoseUserMayNotRecoverStartsInLocalModeIfRisksAreOnlyReported(CapturedOutput output) {
         create(Database.MYSQL);
         orders.setUsername("limited");
         orders.setRemoveAbandoned(true);
-        try (Shop shop = start()) {
+        try (Shop shop = start("nemcon.risks=warn")) {
             orders.setRemoveAbandonedTimeoutMillis(0);
             assertThat(orders.removeAbandoned())
                     .as("the connection for recovery is spared")
@@ -293,12 +293,11 @@ class DruidIT {
     }
 
     @Test
-    void aFallbackToLocalModeStopsTheStartIfRisksAreRefused() {
+    void aFallbackToLocalModeStopsTheStart() {
         create(Database.MYSQL);
         orders.setUsername("limited");
         orders.setRemoveAbandoned(true);
 
-        assertThatThrownBy(() -> start("nemcon.risks=refuse"))
-                .hasStackTraceContaining("refused risk local-mode-fallback");
+        assertThatThrownBy(() -> start()).hasStackTraceContaining("refused risk local-mode-fallback");
     }
 }

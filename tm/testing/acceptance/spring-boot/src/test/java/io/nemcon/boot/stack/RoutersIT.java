@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.baomidou.dynamic.datasource.DynamicRoutingDataSource;
+import com.baomidou.dynamic.datasource.annotation.DSTransactional;
 import com.baomidou.dynamic.datasource.toolkit.DynamicDataSourceContextHolder;
 import com.baomidou.dynamic.datasource.tx.LocalTxUtil;
 import com.zaxxer.hikari.HikariDataSource;
@@ -13,6 +14,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
 import java.net.URI;
 import java.sql.Connection;
@@ -38,6 +40,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -323,7 +326,8 @@ class RoutersIT {
 
     @Test
     void aSwitchAroundAJpaMethodThatSendsNoStatementIsLogged(CapturedOutput output) {
-        try (Shop shop = start(Shop.Access.JPA, Pools.routing(targets()))) {
+        try (Shop shop =
+                start(Shop.Access.JPA, Pools.routing(targets()), "logging.level.io.nemcon.spring.boot.routing=info")) {
             switchAndReturn(shop);
         }
 
@@ -332,35 +336,13 @@ class RoutersIT {
     }
 
     @Test
-    void aRefusedSwitchUnderJpaStoresNothingInTheWrongDatabase() {
-        try (Shop shop = start(Shop.Access.JPA, Pools.routing(targets()), "nemcon.risks=refuse")) {
-            assertThatThrownBy(() -> switchAndReturn(shop)).hasStackTraceContaining("ignored-routing-switch");
-            assertThat(shop.risks()).containsExactly(RiskKind.IGNORED_ROUTING_SWITCH);
-        }
-
-        assertThat(first.items()).isEmpty();
-        assertThat(second.items()).isEmpty();
-    }
-
-    @Test
-    void aSwitchToAReadOnlyPoolUnderJpaAndOneToAnotherServerAreNoRisks() {
-        HikariDataSource replica = Pools.hikari(second);
-        replica.setReadOnly(true);
-        try (Shop shop = start(
-                Shop.Access.JPA,
-                Pools.routing(Map.of("first", Pools.hikari(first), "second", replica)),
-                "nemcon.risks=refuse",
-                "nemcon.datasource.datasource-second.mode=local")) {
-            shop.inTransaction(() -> Pools.under("second", shop::count));
-            assertThat(shop.risks()).isEmpty();
-        }
+    void aSwitchToAnotherServerIsFollowed() {
         Database.Place other = Database.POSTGRESQL_WITHOUT_PREPARE.create();
-        try (Shop shop = start(
-                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(other))),
-                "nemcon.datasource.datasource-second.mode=local")) {
+        try (Shop shop = start(Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(other))))) {
             switchAndReturn(shop);
-            assertThat(shop.risks()).doesNotContain(RiskKind.WRITABLE_REPLICA);
         }
+
+        assertThat(first.items()).containsExactly(2);
         assertThat(other.items()).containsExactly(1);
     }
 
@@ -375,56 +357,90 @@ class RoutersIT {
     void aServerThatBecomesAReplicaAfterTheStartIsFound() {
         Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
         JdbcTemplate admin = replica.asSuperuser();
-        try (Shop shop = start(
-                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
-                "nemcon.datasource.datasource-second.mode=local")) {
-            shop.inTransaction(() -> Pools.under("second", shop::count));
-            assertThat(shop.risks()).doesNotContain(RiskKind.WRITABLE_REPLICA);
+        try (Shop shop = start(Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))))) {
+            shop.add(1);
+            assertThat(countUnderSecondKey(shop)).isZero();
 
             subscribeToFirst(admin);
             try {
-                await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                    shop.inTransaction(() -> Pools.under("second", shop::count));
-                    assertThat(shop.risks()).contains(RiskKind.WRITABLE_REPLICA);
-                });
+                await().atMost(Duration.ofMinutes(1)).until(() -> countUnderSecondKey(shop) == 1);
             } finally {
                 admin.execute("alter subscription copy disable");
             }
         }
     }
 
+    private static long countUnderSecondKey(Shop shop) {
+        return shop.fromTransaction(() -> Pools.under("second", shop::count));
+    }
+
     @Test
-    void aSwitchToAWritableReplicaIsRefused() {
+    void aTransactionStaysOnThePrimaryOfAWritableSubscriber() {
         Database.Place replica = Database.POSTGRESQL_WITHOUT_PREPARE.create();
         JdbcTemplate admin = replica.asSuperuser();
         subscribeToFirst(admin);
-        try (Shop shop = start(
-                Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))),
-                "nemcon.risks=refuse",
-                "nemcon.datasource.datasource-second.mode=local")) {
-            assertThatThrownBy(() -> switchAndReturn(shop)).hasStackTraceContaining("writable-replica");
-            assertThat(shop.risks()).containsExactly(RiskKind.WRITABLE_REPLICA);
+        try (Shop shop = start(Pools.routing(Map.of("first", Pools.hikari(first), "second", Pools.hikari(replica))))) {
+            switchAndReturn(shop);
         } finally {
             admin.execute("alter subscription copy disable");
         }
 
-        assertThat(first.items()).isEmpty();
+        assertThat(first.items()).containsExactly(1, 2);
         assertThat(replica.items()).isEmpty();
     }
 
     @Test
-    void aRefusedDsTransactionalStoresNothing() throws Exception {
-        try (Shop shop = start(Pools.dynamic(targets()), "nemcon.risks=refuse")) {
-            String transaction = LocalTxUtil.startTransaction();
-            try {
-                assertThatThrownBy(() -> shop.add(1)).hasStackTraceContaining("Replace it with `@Transactional`");
-            } finally {
-                LocalTxUtil.commit(transaction);
-            }
-            assertThat(shop.risks()).containsExactly(RiskKind.DYNAMIC_DATASOURCE_TRANSACTION);
-        }
+    void aWritableMySqlReplicaIsRecognizedWithoutPrivileges() throws Exception {
+        try (InnoDbServer source = InnoDbServer.startMySql();
+                InnoDbServer copy = source.startReplica()) {
+            new JdbcTemplate(new DriverManagerDataSource(source.url("")))
+                    .batchUpdate(
+                            "create database shop",
+                            "create user shop identified by 'secret'",
+                            "grant all on shop.* to shop",
+                            "grant xa_recover_admin on *.* to shop",
+                            "create table shop.item (id int primary key)");
+            Database.Place primary = shopOn(source);
+            Database.Place replica = shopOn(copy);
+            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> replica.items()
+                    .isEmpty());
 
-        assertThat(first.items()).isEmpty();
+            try (Shop shop =
+                    start(Pools.routing(Map.of("first", Pools.hikari(primary), "second", Pools.hikari(replica))))) {
+                long seen = shop.fromTransaction(() -> {
+                    shop.add(1);
+                    return Pools.under("second", shop::count);
+                });
+
+                assertThat(seen).isOne();
+            }
+        }
+    }
+
+    private static Database.Place shopOn(InnoDbServer server) {
+        return new Database.Place(
+                Database.MYSQL,
+                "shop",
+                "jdbc:mysql://127.0.0.1:" + server.port() + "/shop?sslMode=DISABLED&allowPublicKeyRetrieval=true");
+    }
+
+    static class Transfers {
+        @DSTransactional
+        public void transfer() {}
+    }
+
+    @Test
+    void dsTransactionalOverSeveralDatabasesStopsTheStartUnlessTheyCommitSeparately() {
+        String bean = "spring.main.sources=" + Transfers.class.getName();
+
+        assertThatThrownBy(() -> start(Pools.dynamic(targets()), bean))
+                .hasStackTraceContaining("refused risk " + RiskKind.DYNAMIC_DATASOURCE_TRANSACTION.id());
+        try (Shop shop = start(Pools.dynamic(targets()), bean, "nemcon.transaction-managers=separate")) {
+            assertThat(shop.risks()).isEmpty();
+        }
+        try (Shop shop = start(Pools.dynamic(Map.of("first", Pools.hikari(first))), bean)) {
+            assertThat(shop.risks()).isEmpty();
+        }
     }
 
     @Test
@@ -436,8 +452,7 @@ class RoutersIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dsTransactionalDecidesForTheTransactionalMethodsInsideIt(boolean commits, CapturedOutput output)
-            throws Exception {
+    void dsTransactionalDecidesForTheTransactionalMethodsInsideIt(boolean commits) throws Exception {
         try (Shop shop = start(Pools.dynamic(targets()))) {
             String transaction = LocalTxUtil.startTransaction();
             shop.add(1);
@@ -451,7 +466,6 @@ class RoutersIT {
 
         assertThat(first.items()).isEqualTo(commits ? List.of(1) : List.of());
         assertThat(second.items()).isEqualTo(commits ? List.of(2) : List.of());
-        assertThat(output).containsOnlyOnce("@DSTransactional commits the databases");
     }
 
     @Test
