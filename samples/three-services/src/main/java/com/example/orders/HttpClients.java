@@ -9,7 +9,7 @@ import org.springframework.web.client.RestClient;
 @Configuration
 class HttpClients {
 
-    /** These clients treat the host of a URL as the name of a service. The configurer applies spring.http.client.*. */
+    /** These clients treat the host of a URL as the name of a service. The configurer adds Boot's request factory. */
     @Bean
     @LoadBalanced
     RestClient.Builder loadBalancedClients(RestClientBuilderConfigurer configurer) {

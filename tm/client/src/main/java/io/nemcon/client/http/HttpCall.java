@@ -8,20 +8,17 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** One HTTP request that carries a transaction. Reports the request's result to that transaction. Thread-safe. */
 final class HttpCall {
 
     private final ServiceCall call;
     private final HttpRequest request;
-    private final Predicate<URI> takesPart;
     private final Optional<ServiceCallGuard> guard;
 
-    HttpCall(ServiceCall call, HttpRequest request, Predicate<URI> takesPart, HttpClient.Redirect redirects) {
+    HttpCall(ServiceCall call, HttpRequest request, HttpClient.Redirect redirects) {
         this.call = call;
         this.request = request;
-        this.takesPart = takesPart;
         this.guard =
                 call instanceof ServiceCallGuard.Factory factory ? Optional.of(factory.newGuard()) : Optional.empty();
         if (redirects != HttpClient.Redirect.NEVER) {
@@ -41,13 +38,11 @@ final class HttpCall {
     }
 
     void onResponse(HttpResponse<?> response) {
-        if (takesPart.test(response.uri())) { // A redirect may have led to a service that did not get the transaction.
-            call.repliedOverHttp(
-                    hostAndPort(response.uri()),
-                    response.request().method(),
-                    response.statusCode(),
-                    response.headers().firstValue(Receipt.HEADER).orElse(null));
-        }
+        call.repliedOverHttp(
+                hostAndPort(response.uri()),
+                response.request().method(),
+                response.statusCode(),
+                response.headers().firstValue(Receipt.HEADER).orElse(null));
         guard.ifPresent(present -> present.onHttpResponse(describe(), response.statusCode()));
     }
 

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client that sends the calling thread's transaction with each request, in the header
- * {@value TransactionContext#HEADER}, unless the request has that header. Each request is a {@link NumberedCall}. As
+ * An HTTP client that sends the calling thread's transaction to the services that take part, in the header
+ * {@value TransactionContext#HEADER}, unless a request has that header. Each request is a {@link NumberedCall}. As
  * thread-safe as the client that it wraps.
  *
  * <p>The transaction is that of the thread that calls {@code send} or {@code sendAsync}. It can only roll back after
@@ -37,10 +37,7 @@ public final class PropagatingHttpClient extends HttpClient {
 
     private final HttpClient client;
 
-    /**
-     * The same client without redirects, which are then followed here; null if every address may get the transaction,
-     * or if the client follows no redirects.
-     */
+    /** The same client without redirects, which are then followed here; null if the client follows none. */
     private final @Nullable HttpClient direct;
 
     private final Propagation propagation;
@@ -70,14 +67,15 @@ public final class PropagatingHttpClient extends HttpClient {
 
     /** Wraps a client that only talks to services of the same group: each request carries the transaction. */
     public static HttpClient of(HttpClient client, Propagation propagation) {
-        return new PropagatingHttpClient(client, propagation, any -> true, null);
+        return of(client, propagation, any -> true);
     }
 
     /**
-     * Wraps a client that talks to other services too.
+     * Wraps a client.
      *
-     * @param takesPart whether requests to an address carry the transaction; asked for each redirect too. Other
-     *     requests leave the transaction as it is: one whose context is never handed out may commit in one phase
+     * @param takesPart whether requests to an address carry the transaction; asked for each redirect too. Select only
+     *     your own services, because the header lets its receiver join. Other requests leave the transaction as it is:
+     *     one whose context is never handed out may commit in one phase
      */
     public static HttpClient of(HttpClient client, Propagation propagation, Predicate<URI> takesPart) {
         boolean follows = client.followRedirects() != Redirect.NEVER;
@@ -97,7 +95,7 @@ public final class PropagatingHttpClient extends HttpClient {
         if (call == null) {
             return forward(request, handler);
         }
-        HttpCall tracked = new HttpCall(call, request, takesPart, client.followRedirects());
+        HttpCall tracked = new HttpCall(call, request, client.followRedirects());
         try {
             HttpResponse<T> response = forward(tracked.requestWithHeaders(), handler);
             tracked.onResponse(response);
@@ -125,7 +123,7 @@ public final class PropagatingHttpClient extends HttpClient {
         if (call == null) {
             return forwardAsync(request, handler, pushed);
         }
-        HttpCall tracked = new HttpCall(call, request, takesPart, client.followRedirects());
+        HttpCall tracked = new HttpCall(call, request, client.followRedirects());
         try {
             tracked.requireResponseBeforeCommit();
         } catch (IllegalStateException cannotCommit) {

@@ -53,7 +53,7 @@ class FailedHttpCallTest {
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);
         nemcon = HostedClient.open(Host.real(), NemconConfig.group("127.0.0.1:1"), node.channel("orders"));
-        client = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation());
+        client = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation(), any -> true);
         transaction = nemcon.userTransaction();
         transaction.begin();
     }
@@ -139,7 +139,8 @@ class FailedHttpCallTest {
                 HttpClient.newBuilder()
                         .followRedirects(HttpClient.Redirect.NORMAL)
                         .build(),
-                nemcon.propagation());
+                nemcon.propagation(),
+                any -> true);
         server.stop(0);
         assertThatThrownBy(() -> send(false)).hasStackTraceContaining("ConnectException");
         assertCommitRollsBack("has failed");

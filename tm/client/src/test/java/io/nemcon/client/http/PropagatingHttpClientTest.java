@@ -56,7 +56,7 @@ class PropagatingHttpClientTest {
 
     @Test
     void theThreadsTransactionGoesAlong() throws Exception {
-        HttpClient client = PropagatingHttpClient.of(plain, propagation);
+        HttpClient client = PropagatingHttpClient.of(plain, propagation, any -> true);
         assertThat(client.send(request("/").build(), BodyHandlers.ofString()).body())
                 .isEqualTo("POST null");
         propagation.currentContext = FakePropagation.CONTEXT;
@@ -76,7 +76,7 @@ class PropagatingHttpClientTest {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
-        HttpClient client = PropagatingHttpClient.of(plain, propagation);
+        HttpClient client = PropagatingHttpClient.of(plain, propagation, any -> true);
         propagation.currentContext = FakePropagation.CONTEXT;
         HttpRequest request = request("/numbered").build();
         client.send(request, BodyHandlers.discarding());
@@ -86,7 +86,7 @@ class PropagatingHttpClientTest {
 
     @Test
     void aHeaderThatIsThereStays() throws Exception {
-        HttpClient client = PropagatingHttpClient.of(plain, propagation);
+        HttpClient client = PropagatingHttpClient.of(plain, propagation, any -> true);
         propagation.currentContext = FakePropagation.CONTEXT;
         HttpRequest request =
                 request("/").header(TransactionContext.HEADER, "another").build();
@@ -166,7 +166,7 @@ class PropagatingHttpClientTest {
 
     @Test
     void otherwiseItIsTheClientThatItWraps() throws Exception {
-        HttpClient client = PropagatingHttpClient.of(plain, propagation);
+        HttpClient client = PropagatingHttpClient.of(plain, propagation, any -> true);
         assertThat(client.version()).isEqualTo(plain.version());
         assertThat(client.followRedirects()).isEqualTo(plain.followRedirects());
         assertThat(client.sslContext()).isSameAs(plain.sslContext());

@@ -84,7 +84,7 @@ class CallRisksTest {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/take"))
                 .method(method, BodyPublishers.noBody())
                 .build();
-        HttpClient http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation());
+        HttpClient http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation(), any -> true);
         assertThatThrownBy(() -> http.send(request, BodyHandlers.discarding())).isInstanceOf(ConnectException.class);
     }
 

@@ -26,9 +26,9 @@ import org.springframework.http.client.ClientHttpResponse;
  *         .build();
  * }</pre>
  *
- * <p>Add it after interceptors that repeat requests: it has to see each of them. Some HTTP libraries below follow
- * redirects, and take the header with them, also to services that were not named. A {@code JdkClientHttpRequestFactory}
- * does not.
+ * <p>Add it after interceptors that repeat requests: it has to see each of them. Give the client a request factory that
+ * follows no redirects, such as a new {@code JdkClientHttpRequestFactory}, because others take the header to any host.
+ * The starter takes care of the factories that Spring Boot builds.
  */
 public final class PropagatingRequests implements ClientHttpRequestInterceptor {
 

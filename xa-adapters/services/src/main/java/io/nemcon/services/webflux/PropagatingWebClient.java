@@ -30,6 +30,10 @@ import reactor.core.publisher.Mono;
  * be subscribed to on any thread, as long as the transaction is open; later it fails. If it has no answer at the
  * commit, gets none or is cancelled, the transaction can only roll back. Repeated and redirected requests are refused.
  * Calls that a chain of operators makes on other threads have no transaction.
+ *
+ * <p>The connectors for the JDK, Apache and Jetty can follow a redirect unseen, with the transaction's headers, so switch
+ * their redirects off. The starter does so for Spring Boot's connector, in the requests whose Reactor context has this
+ * class as a key.
  */
 public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
 
@@ -93,6 +97,7 @@ public final class PropagatingWebClient implements Consumer<WebClient.Builder> {
                 .build();
         Mono<ClientResponse> again = Mono.defer(() -> sendToRightInstance(request, next, carried, call));
         return next.exchange(carrying)
+                .contextWrite(context -> context.put(PropagatingWebClient.class, call))
                 .map(answer -> carried.affinity().triesAnotherAfter(receiptOf(answer))
                         ? answer.releaseBody().then(again)
                         : Mono.just(answer))

@@ -26,6 +26,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.SQLException;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -110,7 +111,8 @@ class PagesCodeTest {
         DataSource orders = first;
         LockingTransaction tx = nemcon.userTransaction();
 
-        HttpClient http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation());
+        Predicate<URI> takesPart = address -> stockService.getAuthority().equals(address.getAuthority());
+        HttpClient http = PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation(), takesPart);
         tx.begin();
         execute(orders, "INSERT INTO ordered VALUES (42)");
         http.send(

@@ -1,6 +1,10 @@
 package io.nemcon.spring.boot.services;
 
+import io.nemcon.services.CalledServices;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -12,6 +16,9 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.InterceptingClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
 
 /** Makes the clients that Spring gives out carry transactions to the services that the application names. */
 @Configuration(proxyBeanMethods = false)
@@ -36,6 +43,18 @@ class CallingConfiguration {
         static RestClientCheck nemconRestClientCheck(BeanFactory beans) {
             return new RestClientCheck(beans);
         }
+
+        @Bean
+        @ConditionalOnClass(name = CheckedRedirects.BUILDER)
+        static RedirectingBuilders<ClientHttpRequestFactory> nemconCheckedRedirects(BeanFactory beans) {
+            Predicate<URI> takesPart =
+                    address -> beans.getBean(CalledServices.class).takesPart(address);
+            return new RedirectingBuilders<>(
+                    CheckedRedirects.BUILDER,
+                    ClientHttpRequestFactory.class,
+                    (usual, direct) -> new InterceptingClientHttpRequestFactory(
+                            usual, List.of(new CheckedRedirects(direct, takesPart))));
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -45,6 +64,12 @@ class CallingConfiguration {
         @Bean
         static WebClientCheck nemconWebClientCheck(BeanFactory beans) {
             return new WebClientCheck(beans);
+        }
+
+        @Bean
+        @ConditionalOnClass(name = RefusedRedirects.BUILDER)
+        static RedirectingBuilders<ClientHttpConnector> nemconRefusedRedirects() {
+            return new RedirectingBuilders<>(RefusedRedirects.BUILDER, ClientHttpConnector.class, RefusedRedirects::new);
         }
     }
 
