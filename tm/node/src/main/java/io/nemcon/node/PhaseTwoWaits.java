@@ -142,7 +142,10 @@ final class PhaseTwoWaits {
         if (!joins.isEmpty() && joins.stream().allMatch(session -> visible.getOrDefault(session, false))) {
             return true;
         }
-        return (outcome != Outcome.COMMITTED || !ledger.get().hasUnfinishedJoinedBranch(waiter.request.gtrid()))
+        boolean awaitsBranch = outcome == Outcome.COMMITTED
+                && ledger.get().hasUnfinishedJoinedBranch(waiter.request.gtrid())
+                && heuristicOutcome(waiter).isEmpty(); // Such a branch stays unfinished until an agent has seen it.
+        return !awaitsBranch
                 && waiter.request.acknowledging().stream()
                         .allMatch(session ->
                                 visible.containsKey(session) || !ledger.get().isAlive(session));
@@ -155,8 +158,12 @@ final class PhaseTwoWaits {
     }
 
     private void answer(Waiter waiter, boolean over) {
-        String awaited = over ? "" : describe(ledger.get(), awaited(waiter).toList());
-        waiter.answer.complete(new PhaseTwo.Progress(over, awaited, waiter.decided.cause()));
+        String detail = over ? heuristicOutcome(waiter) : describe(ledger.get(), awaited(waiter).toList());
+        waiter.answer.complete(new PhaseTwo.Progress(over, detail, waiter.decided.cause()));
+    }
+
+    private String heuristicOutcome(Waiter waiter) {
+        return new LedgerCallFacts(ledger.get()).heuristicOutcomeOf(waiter.request.gtrid());
     }
 
     /** Names joined sessions, for messages. */

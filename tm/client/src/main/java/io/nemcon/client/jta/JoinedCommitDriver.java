@@ -466,7 +466,9 @@ final class JoinedCommitDriver implements Terminator {
         try {
             releaseAndRunAfterCompletion(decided);
         } finally {
-            joinedTransactions.onCompleted(this, !failed && protocol.isOutcomeVisible());
+            boolean visible = !failed && protocol.isOutcomeVisible();
+            // The caller learns of a heuristic outcome from its incident, so that precedes the acknowledgement.
+            environment.sessions().incidentsReported().thenRun(() -> joinedTransactions.onCompleted(this, visible));
         }
     }
 

@@ -28,8 +28,8 @@ record ServicesPhaseTwo(TransactionParts parts) {
     private static final Logger LOG = LoggerFactory.getLogger(ServicesPhaseTwo.class);
 
     /**
-     * Waits for the services, and returns the result. If a service caused a rollback, the message names it. Never
-     * changes the outcome.
+     * Waits for the services, and returns the result. It is a mixed outcome if a branch did not end as decided. If a
+     * service caused a rollback, the message names it.
      */
     Told await(Told result) {
         PhaseTwo.Progress progress = awaitProgress();
@@ -40,7 +40,14 @@ record ServicesPhaseTwo(TransactionParts parts) {
                             + " services may show the earlier state",
                     parts.transaction(),
                     TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS),
-                    progress.awaited().isEmpty() ? "" : ": " + progress.awaited());
+                    progress.detail().isEmpty() ? "" : ": " + progress.detail());
+        }
+        boolean asDecided = result.kind() == Told.Kind.COMMITTED || result.kind() == Told.Kind.ROLLED_BACK;
+        if (asDecided && progress.over() && !progress.detail().isEmpty()) {
+            return new Told(
+                    Told.Kind.MIXED,
+                    result.reason(),
+                    "a branch ended contrary to the transaction's outcome " + result.kind() + ": " + progress.detail());
         }
         String cause = progress.cause();
         return result.kind() == Told.Kind.ROLLED_BACK && isCausedByService(result.reason()) && !cause.isEmpty()

@@ -166,6 +166,11 @@ public final class Sessions implements AutoCloseable {
         incidents.add(incident).thenRun(() -> reportDatabases(gtrid, databases));
     }
 
+    /** Returns a future that completes when the group has all incidents that were reported so far. */
+    public CompletableFuture<Void> incidentsReported() {
+        return incidents.drain();
+    }
+
     /** Names the databases of a transaction that is unfinished or has an incident. Nothing depends on the answer. */
     public void reportDatabases(Gtrid gtrid, List<ResourceName> databases) {
         request(new DeciderCommand.UsedDatabases(List.of(gtrid), databases)).whenComplete((result, failure) -> {

@@ -33,6 +33,7 @@ import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.local.LocalLog;
 import io.nemcon.node.log.local.LocalLogConfig;
+import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -680,7 +681,7 @@ class JoinedTransactionsTest {
     }
 
     @Test
-    void heuristicRollbackInServiceOpensIncident() throws Exception {
+    void heuristicRollbackInServiceOpensIncidentAndFailsTheCallersCommit() throws Exception {
         TransactionContext context = begin();
         shelf.onCommit(() -> new BranchEnd(Ended.ROLLED_BACK, "by somebody's hand"));
         CompletableFuture<Integer> completionStatus = new CompletableFuture<>();
@@ -688,10 +689,11 @@ class JoinedTransactionsTest {
             enlist(stock, "shelf", shelf);
             recordCompletion(stock, completionStatus);
         });
-        app.transactionManager().commit();
+        assertThatThrownBy(app.transactionManager()::commit)
+                .isInstanceOf(HeuristicMixedException.class)
+                .hasMessageContaining("HEURISTIC_ROLLBACK in resource shelf");
 
         assertThat(completionStatus.get(20, TimeUnit.SECONDS)).isEqualTo(Status.STATUS_ROLLEDBACK);
-        await().atMost(20, TimeUnit.SECONDS).until(() -> !incidents().isEmpty());
         assertThat(incidents().get(0).kind()).isEqualTo(IncidentKind.HEURISTIC_ROLLBACK);
         assertThat(incidents().get(0).evidence()).contains("branch shelf is ROLLED_BACK (by somebody's hand)");
         assertThat(unfinishedTransactionCount()).isEqualTo(1);

@@ -3,6 +3,7 @@ package io.nemcon.core.ledger;
 import io.nemcon.core.calls.CallFacts;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
@@ -11,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads from a ledger what its leader needs to admit calls of services. */
 public record LedgerCallFacts(Ledger ledger) implements CallFacts {
+
+    private static final List<IncidentKind> AGAINST_COMMIT =
+            List.of(IncidentKind.HEURISTIC_ROLLBACK, IncidentKind.LOST_BRANCH, IncidentKind.HEURISTIC_MIXED);
+    private static final List<IncidentKind> AGAINST_ROLLBACK =
+            List.of(IncidentKind.HEURISTIC_COMMIT, IncidentKind.HEURISTIC_MIXED);
 
     @Override
     public long index() {
@@ -79,6 +85,19 @@ public record LedgerCallFacts(Ledger ledger) implements CallFacts {
     public List<Integer> serviceHashes(SessionId session) {
         Session known = ledger.sessions.find(session);
         return known == null ? List.of() : known.service.hashes();
+    }
+
+    /** Describes an open incident about a branch that did not end as decided; empty if the transaction has none. */
+    public String heuristicOutcomeOf(Gtrid gtrid) {
+        if (ledger.incidents.size() == 0) {
+            return "";
+        }
+        List<IncidentKind> contrary = ledger.outcome(gtrid) == Outcome.COMMITTED ? AGAINST_COMMIT : AGAINST_ROLLBACK;
+        return ledger.incidents.openAbout(gtrid).stream()
+                .filter(incident -> contrary.contains(incident.kind()))
+                .findFirst()
+                .map(found -> found.kind() + " in resource " + found.resource() + ", incident " + found.incident())
+                .orElse("");
     }
 
     /** Whether locks are kept until all branches of this decided transaction are reported as finished. */

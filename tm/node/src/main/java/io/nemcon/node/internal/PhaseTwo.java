@@ -73,18 +73,19 @@ public final class PhaseTwo {
     /**
      * The leader's answer to a {@link Wait}.
      *
-     * @param awaited the services that may still be at work, as text
+     * @param detail until it is over, the services that may still be at work. Then the incident about a branch that did
+     *     not end as decided, or empty. Earlier releases neither send nor read the latter
      * @param cause which service made the transaction abort, and why; empty if none did, or if this leader does not
      *     know
      */
-    public record Progress(boolean over, String awaited, String cause) {
+    public record Progress(boolean over, String detail, String cause) {
 
         public static final Progress OVER = new Progress(true, "", "");
 
         public byte[] toBytes() {
             return new ByteWriter()
                     .writeBoolean(over)
-                    .writeString(awaited)
+                    .writeString(detail)
                     .writeString(cause)
                     .toByteArray();
         }
