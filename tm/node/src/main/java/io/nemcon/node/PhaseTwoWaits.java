@@ -158,7 +158,9 @@ final class PhaseTwoWaits {
     }
 
     private void answer(Waiter waiter, boolean over) {
-        String detail = over ? heuristicOutcome(waiter) : describe(ledger.get(), awaited(waiter).toList());
+        String detail = over
+                ? heuristicOutcome(waiter)
+                : describe(ledger.get(), awaited(waiter).toList());
         waiter.answer.complete(new PhaseTwo.Progress(over, detail, waiter.decided.cause()));
     }
 

@@ -74,7 +74,7 @@ public interface Propagation {
      * this blocks for one entry of the group's log.
      *
      * <p>Use it for further threads of a call. If a process writes in a transaction that it has joined only in this way,
-     * that is the risk {@code unnumbered-call}.
+     * that is refused as the risk {@code unnumbered-call}.
      *
      * @throws JoinRefusedException if the transaction has ended, or the group refuses it or does not answer
      * @throws IllegalStateException if the thread has another transaction

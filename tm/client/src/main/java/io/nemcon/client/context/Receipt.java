@@ -29,7 +29,9 @@ public record Receipt(long call, Kind kind, List<Participant> participants, bool
         /** It did no work, because it is shutting down. Another instance can serve the call. */
         STOPPING,
         /** It did no work, because another instance has written in the transaction. That one can serve the call. */
-        MISDIRECTED
+        MISDIRECTED,
+        /** It is set never to join, so its work is meant to commit independently. */
+        INDEPENDENT
     }
 
     public Receipt {
@@ -55,22 +57,29 @@ public record Receipt(long call, Kind kind, List<Participant> participants, bool
     public String toHeader() {
         String list = Participant.format(participants);
         boolean fits = list.length() + CHANGED_NOTHING.length() <= Participant.LIST_LENGTH_MAX;
-        return HexFormat.of().toHexDigits(call) + "-" + kind.name().toLowerCase(Locale.ROOT) + "-" + list
-                + (changedNothing && fits ? CHANGED_NOTHING : "");
+        return start(call, kind) + list + (changedNothing && fits ? CHANGED_NOTHING : "");
+    }
+
+    /** Earlier releases read an independent call as a declined one, with a participant that they skip. */
+    private static String start(long call, Kind kind) {
+        return HexFormat.of().toHexDigits(call) + "-"
+                + (kind == Kind.INDEPENDENT ? "declined-never_" : kind.name().toLowerCase(Locale.ROOT) + "-");
     }
 
     /** Returns null if the header is missing, can't be read, or was passed on from the reply to another call. */
     public static @Nullable Receipt parse(@Nullable String header, NumberedCall call) {
-        for (Kind kind : Kind.values()) {
-            String start = new Receipt(call.number(), kind).toHeader();
+        Receipt receipt = null;
+        for (Kind kind :
+                Kind.values()) { // The start of INDEPENDENT extends that of DECLINED, so the last match counts.
+            String start = start(call.number(), kind);
             if (header != null && header.startsWith(start)) {
-                return new Receipt(
+                receipt = new Receipt(
                         call.number(),
                         kind,
                         Participant.parse(header.substring(start.length())),
                         header.endsWith(CHANGED_NOTHING));
             }
         }
-        return null;
+        return receipt;
     }
 }

@@ -59,7 +59,9 @@ public interface ServiceCall {
         if (receipt != null) {
             received(receipt);
         }
-        if (succeeded && (receipt == null || receipt.kind() != Receipt.Kind.JOINED)) {
+        boolean confirmed = receipt != null
+                && (receipt.kind() == Receipt.Kind.JOINED || receipt.kind() == Receipt.Kind.INDEPENDENT);
+        if (succeeded && !confirmed) {
             succeededWithoutReceipt(service, mayWrite && receipt == null);
         }
     }

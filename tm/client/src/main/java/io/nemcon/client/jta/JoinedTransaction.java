@@ -49,8 +49,7 @@ final class JoinedTransaction extends NemconTransaction {
                     RiskKind.UNNUMBERED_CALL,
                     "",
                     "This process writes in a transaction that it has joined without the header " + NumberedCall.HEADER
-                            + ". The caller has to send the headers of Propagation.beginCall, and the service has to"
-                            + " join with joinOnce or one of Nemcon's filters");
+                            + ", so a repeated request would do its work twice");
         }
         checkThreadLocks(environment.threadLocks().ofThisThread());
         checkThreadLocks(environment.threadLocks().keptBy(gtrid())); // JPA writes after the method has unlocked.
@@ -64,7 +63,8 @@ final class JoinedTransaction extends NemconTransaction {
                     .checkStatement(
                             RiskKind.THREAD_LOCK_IN_SERVICE,
                             VARIABLE_PART.matcher(name).replaceFirst(""),
-                            "The lock " + name + " was taken for a thread that writes in a joined transaction");
+                            "The lock " + name + " was taken for a thread that writes in a joined transaction, so the"
+                                    + " commit would not depend on that lock");
         }
     }
 

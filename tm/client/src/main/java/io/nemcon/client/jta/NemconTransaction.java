@@ -407,6 +407,10 @@ public class NemconTransaction implements Transaction {
         if (unsafe != null) {
             throw RiskRegistry.refusalOfStatement(unsafe);
         }
+        OutgoingCalls calls = outgoingCalls;
+        if (calls != null) {
+            calls.checkNotShared(resource, branch);
+        }
         terminator.checkLocksBeforeWork();
         TransactionControl current = control;
         if (current != null) {

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.Branch;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
@@ -14,6 +15,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Status;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -192,19 +194,41 @@ final class OutgoingCalls {
                             CallNames.asSubject(service),
                             "No other process can join the transactions of a ledger in memory");
         } else {
-            report(RiskKind.UNCONFIRMED_CALL, CallNames.asSubject(service), detail + ". " + NOT_JOINED_ADVICE);
+            report(
+                    RiskKind.UNCONFIRMED_CALL,
+                    CallNames.asSubject(service),
+                    detail + ", so its work may have committed by itself");
         }
     }
 
-    /** Called at the end of each call that this process serves, and of the transaction. */
+    /**
+     * Refuses work in a database in which another process has written, before it misses those rows or waits for them.
+     */
+    void checkNotShared(ResourceName resource, Branch branch) throws SQLException {
+        if (!participants.isWrittenByOthers(resource, branch)) {
+            return;
+        }
+        try {
+            environment.risks().checkStatement(RiskKind.SHARED_DATABASE, resource.value(), describeShared(resource));
+        } catch (SQLException refused) {
+            transaction.control().setRollbackOnlyAfterRefusal(refused);
+            throw refused;
+        }
+    }
+
+    /**
+     * Called at the end of each call that this process serves, and of the transaction, because a connection may have
+     * been taken before the other process wrote.
+     */
     void reportSharedDatabases() {
         for (ResourceName resource : participants.resourcesWrittenByOthers()) {
-            report(
-                    RiskKind.SHARED_DATABASE,
-                    resource.value(),
-                    "Another service has written in the same database as resource " + resource
-                            + ", in the same transaction");
+            report(RiskKind.SHARED_DATABASE, resource.value(), describeShared(resource));
         }
+    }
+
+    private static String describeShared(ResourceName resource) {
+        return "Another service of this transaction has written in the same database as resource " + resource
+                + ", and this process does not see those rows before the commit";
     }
 
     /** A fallback may be right to go on without the service, so this is a risk, and not always a rollback. */
@@ -223,9 +247,8 @@ final class OutgoingCalls {
                 report(
                         RiskKind.IGNORED_FAILED_CALL,
                         CallNames.serviceOf(call),
-                        "A transaction is being committed without the work of the call " + call + ", which could not"
-                                + " connect. If that work is needed, throw an exception or call setRollbackOnly() where"
-                                + " the call fails or its fallback answers");
+                        "The transaction would commit without the work of the call " + call + ", which could not"
+                                + " connect and was not repeated");
             }
         }
     }
@@ -243,7 +266,10 @@ final class OutgoingCalls {
      */
     void awaitChecks(boolean commits) {
         reportSharedDatabases();
-        if (commits && !unreachedCalls.isEmpty() && transaction.getStatus() == Status.STATUS_ACTIVE) {
+        if (commits
+                && !unreachedCalls.isEmpty()
+                && transaction.getStatus() == Status.STATUS_ACTIVE
+                && !transaction.control().settings().readOnly()) {
             reportUnreachedCalls();
         }
         CompletableFuture<?> pending;
@@ -351,8 +377,8 @@ final class OutgoingCalls {
                         RiskKind.UNCONFIRMED_CALL,
                         CallNames.asSubject(service),
                         "The reply of " + service + " to a modifying request has no header " + Receipt.HEADER
-                                + ". It may come from another host, if the HTTP client follows redirects"
-                                + " (spring.http.client.redirects=dont-follow). " + NOT_JOINED_ADVICE);
+                                + ", so its work may have committed by itself, there or at a host to which it was"
+                                + " redirected");
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Receipt;
@@ -120,10 +121,15 @@ final class Participants {
             return List.of();
         }
         return branches.all().stream()
-                .filter(branch -> branch.branch() instanceof JdbcBranch)
+                .filter(branch -> isWrittenByOthers(branch.resource(), branch.branch()))
                 .map(Enlistment::resource)
-                .filter(resource -> identity.hashesOfDatabase(resource).anyMatch(this::isWrittenByOther))
                 .toList();
+    }
+
+    /** Whether this is the branch of a database in which another process has written. */
+    synchronized boolean isWrittenByOthers(ResourceName resource, Branch branch) {
+        return branch instanceof JdbcBranch
+                && identity.hashesOfDatabase(resource).anyMatch(this::isWrittenByOther);
     }
 
     private boolean isWrittenByOther(Integer hash) {

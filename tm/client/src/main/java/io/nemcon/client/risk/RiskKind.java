@@ -226,15 +226,14 @@ public enum RiskKind {
 
     /** {@code undeclared-service} */
     UNDECLARED_SERVICE(
-            "A transaction sends a modifying request to a service that is not declared, whose work commits by "
-                    + "itself and survives a rollback.",
-            "Add the service to `nemcon.services.called`. If it cannot take part, call it after the commit, or "
-                    + "accept the risk for its name."),
+            "A modifying request goes to a service that takes part, but through a client that does not propagate the "
+                    + "transaction, so that its work survives a rollback.",
+            "Create the client with Spring Boot's builder."),
     /** {@code unjoined-request} */
     UNJOINED_REQUEST(
-            "A request carries a transaction that this service does not join, so that its writes commit by "
+            "A modifying request carries a transaction that this service does not join, so that its writes commit by "
                     + "themselves.",
-            "Add its path to `nemcon.services.join-paths`, and serve it with a servlet, gRPC or Dubbo."),
+            "Let a servlet, gRPC or Dubbo join it, with `nemcon.services.join` and `join-paths`, or set `join=never`."),
     /** {@code unconfirmed-call} */
     UNCONFIRMED_CALL(
             "A declared service has not confirmed that it joined the transaction, so that its work may have "

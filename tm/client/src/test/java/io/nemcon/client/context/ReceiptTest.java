@@ -31,6 +31,15 @@ class ReceiptTest {
     }
 
     @Test
+    void earlierReleasesReadAnIndependentCallAsDeclined() {
+        String declined = new Receipt(CALL.number(), Receipt.Kind.DECLINED).toHeader();
+        String independent = new Receipt(CALL.number(), Receipt.Kind.INDEPENDENT).toHeader();
+
+        assertThat(independent).startsWith(declined);
+        assertThat(Participant.parse(independent.substring(declined.length()))).isEmpty();
+    }
+
+    @Test
     void theSignOfACallWithoutWritesIsNoParticipant() {
         Receipt receipt = new Receipt(
                 CALL.number(), Receipt.Kind.JOINED, List.of(new Participant(new SessionId(1), Set.of(7))), true);

@@ -127,10 +127,11 @@ class FailedHttpCallTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theTransactionCanCommitAfterARefusedConnection(boolean async) {
+    void aRefusedConnectionMayBeRepeatedButNotIgnored(boolean async) throws Exception {
         server.stop(0);
         assertThatThrownBy(() -> send(async)).hasStackTraceContaining("ConnectException");
-        assertThatCode(transaction::commit).doesNotThrowAnyException();
+        assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_ACTIVE);
+        assertCommitRollsBack("ignored-failed-call");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockAnswer;
@@ -36,6 +37,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.log.local.LocalLog;
 import io.nemcon.node.log.local.LocalLogConfig;
+import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
@@ -83,6 +85,7 @@ class ServiceCallGuaranteesTest {
     private final List<Nemcon> clients = new ArrayList<>();
     private final FakeBranch shelf = new FakeBranch("shelf");
     private final List<String> events = new CopyOnWriteArrayList<>();
+    private List<String> acceptedRisks = List.of();
     private boolean proxyRemovesParticipantsHeader;
 
     @Parameter
@@ -114,7 +117,10 @@ class ServiceCallGuaranteesTest {
     }
 
     private Nemcon openClient(String name, UnaryOperator<GroupChannel> channel) {
-        NemconConfig config = NemconConfig.group("127.0.0.1:1").name(name).closeTimeout(TIMEOUT);
+        NemconConfig config = NemconConfig.group("127.0.0.1:1")
+                .name(name)
+                .closeTimeout(TIMEOUT)
+                .acceptedRisks(acceptedRisks);
         Nemcon client = HostedClient.open(Host.real(), config, channel.apply(node.channel(name)));
         clients.add(client);
         return client;
@@ -250,6 +256,7 @@ class ServiceCallGuaranteesTest {
     @ValueSource(booleans = {false, true})
     void commitReturnsOnlyAfterTheServiceHasCommitted(boolean ofEarlierRelease) throws Exception {
         Nemcon service = ofEarlierRelease ? startServiceOfEarlierRelease() : stock;
+        acceptedRisks = ofEarlierRelease ? List.of("unconfirmed-call") : List.of(); // It sends no receipt.
         CountDownLatch phaseTwoAwaited = new CountDownLatch(1);
         Nemcon caller = openCallerThatSignalsPhaseTwoWait(phaseTwoAwaited);
         shelf.onCommit(() -> {
@@ -329,22 +336,51 @@ class ServiceCallGuaranteesTest {
 
         assertThatThrownBy(orders.transactionManager()::commit)
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContainingAll("mail has not joined", "nemcon.services.join");
+                .hasMessageContaining(refusalWithoutReceipt("mail"));
+    }
+
+    /** With a join key, a receipt is due. Without one, the group is asked who has joined. */
+    private String refusalWithoutReceipt(String service) {
+        return kind == CallKind.WITH_JOIN_KEY ? "unconfirmed-call:" + service : service + " has not joined";
     }
 
     @Test
-    void commitSucceedsIfOnlyGetFailedOrDeclinedCallsDidNotJoin() throws Exception {
+    void commitSucceedsIfOnlyGetFailedOrIndependentCallsDidNotJoin() throws Exception {
         orders.transactionManager().begin();
         callService(orders, stock, true, workThatEnlistsBranch(stock));
         orders.propagation().beginCall().repliedOverHttp("prices", "GET", 200, null);
         orders.propagation().beginCall().repliedOverHttp("login", "POST", 401, null);
         ServiceCall audit = orders.propagation().beginCall();
         audit.repliedOverHttp(
-                "audit", "POST", 200, new Receipt(audit.numbered().number(), Receipt.Kind.DECLINED).toHeader());
+                "audit", "POST", 200, new Receipt(audit.numbered().number(), Receipt.Kind.INDEPENDENT).toHeader());
 
         orders.transactionManager().commit();
 
         assertThat(shelf.calls()).contains("commit");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEURISTIC_ROLLBACK", "MIXED", "LOST"})
+    void commitFailsIfAServicesBranchDoesNotCommit(Ended end) throws Exception {
+        shelf.onCommit(() -> new BranchEnd(end, "an operator has ended it"));
+        orders.transactionManager().begin();
+        callService(orders, stock, true, workThatEnlistsBranch(stock));
+
+        assertThatThrownBy(orders.transactionManager()::commit)
+                .isInstanceOf(HeuristicMixedException.class)
+                .hasMessageContainingAll("in resource shelf", "incident");
+    }
+
+    @Test
+    void rollbackFailsIfAServicesBranchHasCommitted() throws Exception {
+        shelf.onRollback(() -> new BranchEnd(Ended.COMMITTED, "an operator has ended it"));
+        orders.transactionManager().begin();
+        callService(orders, stock, true, workThatEnlistsBranch(stock));
+
+        assertThatThrownBy(orders.transactionManager()::rollback)
+                .isInstanceOf(SystemException.class)
+                .hasCauseInstanceOf(HeuristicMixedException.class)
+                .hasMessageContaining("HEURISTIC_COMMIT in resource shelf");
     }
 
     @Test
@@ -366,7 +402,7 @@ class ServiceCallGuaranteesTest {
         call.repliedOverHttp(
                 "mail", "POST", 200, new Receipt(call.numbered().number() + 1, Receipt.Kind.JOINED).toHeader());
 
-        assertThatThrownBy(orders.transactionManager()::commit).hasMessageContaining("mail has not joined");
+        assertThatThrownBy(orders.transactionManager()::commit).hasMessageContaining(refusalWithoutReceipt("mail"));
     }
 
     @Test
@@ -597,8 +633,9 @@ class ServiceCallGuaranteesTest {
                     caller.transactionManager().begin();
                     caller.enlister().enlist(SHELF, branchWithCommitMarker());
                     for (Nemcon service : services) {
+                        ResourceName own = new ResourceName("shelf-" + services.indexOf(service));
                         callService(caller, service, true, scope -> service.enlister()
-                                .enlist(SHELF, branchWithCommitMarker()));
+                                .enlist(own, branchWithCommitMarker()));
                     }
                     caller.transactionManager().commit();
 

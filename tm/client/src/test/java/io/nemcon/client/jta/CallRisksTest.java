@@ -109,6 +109,18 @@ class CallRisksTest {
     }
 
     @Test
+    void aServiceThatIsSetNeverToJoinIsNoRisk() throws Exception {
+        try (Nemcon nemcon = open(RiskPolicy.REFUSE)) {
+            beginAndWrite(nemcon);
+            ServiceCall call = nemcon.propagation().beginCall();
+            String receipt = new Receipt(call.numbered().number(), Receipt.Kind.INDEPENDENT).toHeader();
+            call.repliedOverHttp("audit:80", "POST", 200, receipt);
+            nemcon.transactionManager().commit();
+            assertThat(risksOf(nemcon)).isEmpty();
+        }
+    }
+
+    @Test
     void readsThatAreUnconfirmedOrFailAreNoRisk() throws Exception {
         try (Nemcon nemcon = open(RiskPolicy.REFUSE)) {
             beginAndWrite(nemcon);

@@ -91,7 +91,9 @@ class CalledServiceIT {
     }
 
     private Nemcon openClient(String name) {
-        return HostedClient.open(Host.real(), NemconConfig.group("127.0.0.1:1").name(name), node.channel(name));
+        // The service joins by the bare context, without a client that numbers the calls.
+        NemconConfig config = NemconConfig.group("127.0.0.1:1").name(name).acceptedRisks("unnumbered-call");
+        return HostedClient.open(Host.real(), config, node.channel(name));
     }
 
     @AfterEach

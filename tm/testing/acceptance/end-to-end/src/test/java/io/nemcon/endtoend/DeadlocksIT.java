@@ -132,8 +132,10 @@ class DeadlocksIT {
         private @Nullable JoinedScope scope;
 
         Application(String name) {
-            nemcon = ofTest.add(
-                    Nemcon.open(NemconConfig.group(address).name(name).closeTimeout(Duration.ofSeconds(1))));
+            nemcon = ofTest.add(Nemcon.open(NemconConfig.group(address)
+                    .name(name)
+                    .acceptedRisks("unnumbered-call") // It joins by the bare context.
+                    .closeTimeout(Duration.ofSeconds(1))));
             ofTest.add(thread::shutdownNow);
         }
 

@@ -44,6 +44,7 @@ final class StockProcess {
         int port = Integer.parseInt(arguments[1]);
         NemconConfig group = NemconConfig.group(config.endpoints())
                 .name(config.name())
+                .acceptedRisks("shared-database") // One test lets the caller write the same row.
                 .sessionTtl(Duration.ofSeconds(5))
                 .transactionTimeout(Duration.ofSeconds(20));
         try (Nemcon nemcon = Nemcon.open(group);

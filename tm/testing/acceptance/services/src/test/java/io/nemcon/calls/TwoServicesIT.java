@@ -91,6 +91,8 @@ class TwoServicesIT {
                         "logging.level.org.apache.dubbo",
                         "error"))
                 .properties("spring.cloud.inetutils.ignored-interfaces=.*")
+                .properties("nemcon.datasource.orders.primary=true")
+                .properties("nemcon.accepted-risks=shared-database:stock") // One test writes the service's row.
                 .properties(database("orders", orders.login("orders")))
                 .properties(
                         database("stock", stock.login("orders"))) // so that its agent finishes what a killed one left

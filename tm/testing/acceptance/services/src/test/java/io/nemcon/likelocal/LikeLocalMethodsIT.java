@@ -309,7 +309,7 @@ class LikeLocalMethodsIT {
                     .direct(server.getAddress().getPort());
             assertThatThrownBy(() -> inTransaction(() -> service.call("take")))
                     .cause()
-                    .hasMessageContaining("has not joined");
+                    .hasMessageContaining("refused risk unconfirmed-call");
         } finally {
             server.stop(0);
         }

@@ -90,6 +90,7 @@ final class Site implements AutoCloseable {
                         "nemcon.group=" + group,
                         "nemcon.discovery.enabled=false",
                         "nemcon.close-timeout=2m",
+                        "nemcon.accepted-risks=shared-database", // Each service has its own rows in the one table.
                         "nemcon.services.called=127.0.0.1,orders1,orders2,stock1,stock2,billing1,billing2,"
                                 + Grpc.SERVICE + "," + Remote.class.getName())
                 .properties(properties)

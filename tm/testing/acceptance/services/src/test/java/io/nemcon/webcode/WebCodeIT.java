@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpServer;
-import io.nemcon.client.Nemcon;
-import io.nemcon.client.risk.Risk;
-import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.Risks;
 import io.nemcon.fixtures.database.PostgresServer;
 import io.nemcon.harness.Teardown;
 import io.nemcon.harness.group.TmGroup;
@@ -31,11 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -45,8 +38,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** Ordinary web code around a call leaves no half work, or is reported. */
-@ExtendWith(OutputCaptureExtension.class)
+/** Ordinary web code around a call leaves no half work. */
 class WebCodeIT {
 
     private static final int POOL_SIZE = 3;
@@ -233,39 +225,44 @@ class WebCodeIT {
     }
 
     @Test
-    void aRequestThatAJoinedServiceRedirectsToAnUndeclaredHostIsReported() throws Exception {
+    void aRequestThatAJoinedServiceRedirectsToAnUndeclaredHostRollsBack() throws Exception {
         HttpServer elsewhere = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         elsewhere.createContext("/", exchange -> {
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
         elsewhere.start();
-        Risks risks = orders.context().getBean(Nemcon.class).risks();
         try {
-            order(() -> orders.call(billing, billing::book));
-            assertThat(risks.list()).extracting(Risk::kind).doesNotContain(RiskKind.UNCONFIRMED_CALL);
-            order(() -> orders.call(billing, () -> {
+            Callable<?> redirect = () -> {
                 HttpServletResponse response =
                         ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes()).getResponse();
                 response.setStatus(307);
                 response.setHeader(
                         "Location", "http://localhost:" + elsewhere.getAddress().getPort());
                 return "";
-            }));
-            assertThat(risks.list()).extracting(Risk::kind).contains(RiskKind.UNCONFIRMED_CALL);
+            };
+            assertThatThrownBy(() -> order(() -> orders.call(billing, redirect)))
+                    .isInstanceOf(UnexpectedRollbackException.class)
+                    .hasStackTraceContaining("refused risk unconfirmed-call");
+            assertThat(committed()).containsExactly(0, 0, 0);
         } finally {
             elsewhere.stop(0);
         }
     }
 
     @Test
-    void aServiceReportsThatAnotherHasWrittenInItsDatabase(CapturedOutput log) throws Exception {
+    void aServiceGetsNoConnectionToADatabaseInWhichAnotherHasWritten() throws Exception {
         order(() -> orders.call(stock, stock::count) + orders.call(shipping, shipping::count));
         order(() -> orders.call(stock, stock::book) + orders.call(billing, billing::book));
-        assertThat(log.getAll()).doesNotContain("same database");
 
-        order(() -> orders.call(stock, stock::book) + orders.call(shipping, shipping::count));
-        assertThat(log.getAll()).containsOnlyOnce("same database as resource shipping");
+        assertThatThrownBy(() -> order(() -> {
+                    orders.call(stock, stock::book);
+                    return assertThat(orders.call(shipping, shipping::count))
+                            .contains("refused risk shared-database:shipping");
+                }))
+                .isInstanceOf(UnexpectedRollbackException.class)
+                .hasStackTraceContaining("same database as resource shipping");
+        assertThat(committed()).containsExactly(2, 1, 1);
     }
 
     @Test

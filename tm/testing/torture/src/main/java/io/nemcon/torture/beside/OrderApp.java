@@ -58,6 +58,8 @@ public final class OrderApp {
     private static void run(OrderAppConfig config) throws Exception {
         NemconConfig client = NemconConfig.group(config.nodeAddresses())
                 .name(config.name())
+                // The peers join by the bare context, so that faults hit the join that the group logs.
+                .acceptedRisks("unnumbered-call", "unconfirmed-call")
                 .sessionTtl(SESSION_TTL)
                 .transactionTimeout(TRANSACTION_TIMEOUT)
                 .decidedBy(config.decidedBy());

@@ -142,6 +142,8 @@ public final class CrashTestApp {
                 ? NemconConfig.group(settings.endpoints()).sessionTtl(SESSION_TTL)
                 : NemconConfig.embedded(ledger);
         return config.name(settings.name())
+                // The peers join by the bare context, so that faults hit the join that the group logs.
+                .acceptedRisks("unnumbered-call", "unconfirmed-call")
                 .transactionTimeout(TRANSACTION_TIMEOUT)
                 .closeTimeout(CLOSE_TIMEOUT)
                 .decidedBy(settings.decidedBy());

@@ -22,7 +22,8 @@ final class CreditClient {
     private final int port;
 
     CreditClient(Propagation propagation, int port) {
-        this.http = PropagatingHttpClient.of(HttpClient.newHttpClient(), propagation, address -> "127.0.0.1".equals(address.getHost()));
+        this.http = PropagatingHttpClient.of(
+                HttpClient.newHttpClient(), propagation, address -> "127.0.0.1".equals(address.getHost()));
         this.port = port;
     }
 

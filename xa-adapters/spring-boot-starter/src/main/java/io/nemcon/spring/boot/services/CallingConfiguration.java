@@ -69,7 +69,8 @@ class CallingConfiguration {
         @Bean
         @ConditionalOnClass(name = RefusedRedirects.BUILDER)
         static RedirectingBuilders<ClientHttpConnector> nemconRefusedRedirects() {
-            return new RedirectingBuilders<>(RefusedRedirects.BUILDER, ClientHttpConnector.class, RefusedRedirects::new);
+            return new RedirectingBuilders<>(
+                    RefusedRedirects.BUILDER, ClientHttpConnector.class, RefusedRedirects::new);
         }
     }
 

@@ -20,6 +20,7 @@ import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.http.client.InterceptingClientHttpRequestFactory;
 
 /**
  * Follows the redirects of the requests that carry a transaction, in place of the HTTP library. The transaction's
@@ -77,12 +78,12 @@ record CheckedRedirects(Supplier<ClientHttpRequestFactory> direct, Predicate<URI
         }
 
         ClientHttpResponse send() throws IOException {
-            ClientHttpRequest request = direct.get().createRequest(address, method);
+            // This factory passes the body on as a repeatable one, which authentication and retries need.
+            ClientHttpRequest request =
+                    new InterceptingClientHttpRequestFactory(direct.get(), List.of()).createRequest(address, method);
             headers.forEach((name, values) ->
                     values.forEach(value -> request.getHeaders().add(name, value)));
-            if (body.length > 0) {
-                request.getBody().write(body);
-            }
+            request.getBody().write(body);
             return request.execute();
         }
 

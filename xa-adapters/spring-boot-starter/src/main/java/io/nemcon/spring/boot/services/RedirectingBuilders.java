@@ -67,7 +67,8 @@ final class RedirectingBuilders<T> implements BeanPostProcessor {
 
     private static Object withoutRedirects(Object settings) throws ReflectiveOperationException {
         Method change = methodWithOneParameter(settings.getClass(), "withRedirects");
-        Object dontFollow = change.getParameterTypes()[0].getField("DONT_FOLLOW").get(null);
+        Object dontFollow =
+                change.getParameterTypes()[0].getField("DONT_FOLLOW").get(null);
         return Objects.requireNonNull(change.invoke(settings, dontFollow));
     }
 

@@ -2,7 +2,6 @@ package io.nemcon.spring.boot.services;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
 import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
@@ -66,7 +65,7 @@ public class ServicesAutoConfiguration {
     UnjoinedCalls nemconUnjoinedCalls(Nemcon nemcon, Environment environment) {
         UnjoinedCalls calls = new UnjoinedCalls(
                 nemcon,
-                Binder.get(environment).bind("nemcon.services.join", Join.class).isBound());
+                Binder.get(environment).bind("nemcon.services.join", Join.class).orElse(null));
         nemcon.propagation().addJoinListener(calls);
         return calls;
     }
@@ -186,22 +185,14 @@ public class ServicesAutoConfiguration {
         }
     }
 
-    /** Reactive servers run a request on several threads, which can't join by a filter. */
     @Configuration(proxyBeanMethods = false)
     @Conditional(RequestsJoin.class)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
-    @Lazy(false)
     static class ReactiveServers {
 
-        ReactiveServers(Nemcon nemcon) {
-            RiskRegistry.of(nemcon.risks())
-                    .check(
-                            RiskKind.UNJOINED_REQUEST,
-                            "webflux",
-                            "nemcon.services.join has no effect on the HTTP requests of this application, because"
-                                    + " WebFlux handles them. Handle them with Spring MVC. If only gRPC or Dubbo calls"
-                                    + " carry transactions, or you join with nemcon.propagation() on the thread that"
-                                    + " does the work, accept the risk");
+        @Bean
+        UnjoinedReactiveRequests nemconUnjoinedReactiveRequests(Nemcon nemcon) {
+            return new UnjoinedReactiveRequests(RiskRegistry.of(nemcon.risks()));
         }
     }
 

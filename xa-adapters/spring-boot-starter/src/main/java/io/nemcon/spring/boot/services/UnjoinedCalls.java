@@ -10,36 +10,47 @@ import io.nemcon.client.context.Receipt;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.internal.WriteChecks;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.spring.boot.services.ServicesProperties.Join;
 import jakarta.transaction.SystemException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles calls that carry a transaction which the starter is not configured to join. Their replies say so. If {@code
- * nemcon.services.join} is not set at all, it may have been forgotten, so a call that may write gets no connection
- * unless the application joins by itself. Any other write of such a call is a risk. Thread-safe.
+ * nemcon.services.join} is not set at all, it may have been forgotten, so a modifying call gets no connection unless the
+ * application joins by itself. Any other write of such a call is a risk, unless the setting is {@code never}.
+ * Thread-safe.
  */
 final class UnjoinedCalls implements JoinListener {
 
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+
     private final Nemcon nemcon;
     private final WriteChecks writes;
-    private final boolean deliberate;
+    private final @Nullable Join join;
 
     /** Ends the suspicion of the call that each thread serves. Not static, because each client has its own. */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<WriteChecks.@Nullable Scope> suspicions = new ThreadLocal<>();
 
-    /** @param deliberate whether {@code nemcon.services.join} is set */
-    UnjoinedCalls(Nemcon nemcon, boolean deliberate) {
+    /** @param join null if {@code nemcon.services.join} is not set */
+    UnjoinedCalls(Nemcon nemcon, @Nullable Join join) {
         this.nemcon = nemcon;
         this.writes = RiskRegistry.of(nemcon.risks()).writes();
-        this.deliberate = deliberate;
+        this.join = join;
+    }
+
+    static boolean modifies(String httpMethod) {
+        return !READING.contains(httpMethod);
     }
 
     /** Returns the receipt for the reply, unless a filter that joins replaces it; null if the call has no number. */
-    static @Nullable String receiptFor(@Nullable String header, @Nullable String number) {
+    @Nullable
+    String receiptFor(@Nullable String header, @Nullable String number) {
         try {
             NumberedCall call = NumberedCall.parse(header, number);
-            return call == null ? null : new Receipt(call.number(), Receipt.Kind.DECLINED).toHeader();
+            Receipt.Kind kind = join == Join.NEVER ? Receipt.Kind.INDEPENDENT : Receipt.Kind.DECLINED;
+            return call == null ? null : new Receipt(call.number(), kind).toHeader();
         } catch (JoinRefusedException malformed) {
             return null;
         }
@@ -51,14 +62,15 @@ final class UnjoinedCalls implements JoinListener {
      * @param subject names the call, without parts that differ from one call to the next
      */
     WriteChecks.Scope suspectWrites(String subject, String call) {
-        if (hasTransaction()) {
-            return () -> {}; // An earlier filter has joined, or a test calls on the thread of its transaction.
+        // With a transaction, an earlier filter has joined, or a test calls on its own thread.
+        if (join == Join.NEVER || hasTransaction()) {
+            return () -> {};
         }
         suspicions.set(writes.suspect(
                 RiskKind.UNJOINED_REQUEST,
                 subject,
-                call + " was called in a transaction and writes, but nemcon.services.join and join-paths do not"
-                        + " make it join"));
+                call + " was called in a transaction that it does not join, so its writes would survive the"
+                        + " caller's rollback"));
         return this::endSuspicion;
     }
 
@@ -89,7 +101,7 @@ final class UnjoinedCalls implements JoinListener {
     /** Returns the scope in which to serve a call that may write. */
     JoinedScope guard(String call) {
         Propagation propagation = nemcon.propagation();
-        return deliberate || propagation.isJoined()
+        return join != null || propagation.isJoined()
                 ? propagation.joinIfPresent(null)
                 : propagation.refuseWorkUntilJoined(
                         call + " was called in a transaction, but this service does not join"

@@ -30,7 +30,7 @@ record UnjoinedGrpcCalls(UnjoinedCalls calls) implements ServerInterceptor {
         if (!headers.containsKey(TRANSACTION)) {
             return next.startCall(call, headers);
         }
-        String receipt = UnjoinedCalls.receiptFor(headers.get(TRANSACTION), headers.get(NUMBER));
+        String receipt = calls.receiptFor(headers.get(TRANSACTION), headers.get(NUMBER));
         ServerCall<Q, A> withReceipt = new SimpleForwardingServerCall<>(call) {
             @Override
             public void close(Status status, Metadata trailers) {

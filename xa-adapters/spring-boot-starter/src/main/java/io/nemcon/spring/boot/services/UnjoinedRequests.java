@@ -13,14 +13,12 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Applies {@link UnjoinedCalls} to HTTP requests. It comes before the filter that joins. */
 record UnjoinedRequests(UnjoinedCalls calls) implements Filter {
 
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final Pattern SEGMENT = Pattern.compile("/[\\w.~%-]{0,64}");
 
     @Override
@@ -33,20 +31,19 @@ record UnjoinedRequests(UnjoinedCalls calls) implements Filter {
             chain.doFilter(request, response);
             return;
         }
-        String receipt = UnjoinedCalls.receiptFor(
-                http.getHeader(TransactionContext.HEADER), http.getHeader(NumberedCall.HEADER));
+        String receipt =
+                calls.receiptFor(http.getHeader(TransactionContext.HEADER), http.getHeader(NumberedCall.HEADER));
         if (receipt != null && !answer.containsHeader(Receipt.HEADER)) {
             answer.setHeader(Receipt.HEADER, receipt);
         }
+        if (!UnjoinedCalls.modifies(http.getMethod())) {
+            chain.doFilter(request, response);
+            return;
+        }
         String subject = firstSegmentOf(http);
-        try (WriteChecks.Scope suspected = calls.suspectWrites(subject, http.getMethod() + " under " + subject)) {
-            if (READING.contains(http.getMethod())) {
-                chain.doFilter(request, response);
-                return;
-            }
-            try (JoinedScope guarded = calls.guard(http.getMethod() + " " + http.getRequestURI())) {
-                chain.doFilter(request, response);
-            }
+        try (WriteChecks.Scope suspected = calls.suspectWrites(subject, http.getMethod() + " under " + subject);
+                JoinedScope guarded = calls.guard(http.getMethod() + " " + http.getRequestURI())) {
+            chain.doFilter(request, response);
         }
     }
 

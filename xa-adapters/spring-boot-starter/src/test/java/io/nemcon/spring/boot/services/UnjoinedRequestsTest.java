@@ -11,6 +11,9 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.NumberedCall;
+import io.nemcon.client.context.Receipt;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
@@ -18,11 +21,13 @@ import io.nemcon.spring.boot.NemconAutoConfiguration;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -37,24 +42,29 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.PatternMatchUtils;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
 
 /** Requests that carry a transaction, at a service with an H2 database that refuses risks. */
 class UnjoinedRequestsTest {
 
     private static final AutoConfigurations NEMCON =
             AutoConfigurations.of(NemconAutoConfiguration.class, ServicesAutoConfiguration.class);
-    private static final String[] REFUSING = {"nemcon.in-memory=true", "nemcon.risks=refuse"};
+    private static final String IN_MEMORY = "nemcon.in-memory=true";
 
     private final WebApplicationContextRunner application = new WebApplicationContextRunner()
             .withConfiguration(NEMCON)
-            .withPropertyValues(REFUSING)
+            .withPropertyValues(IN_MEMORY)
             .withBean("stock", DataSource.class, () -> {
                 DataSource stock =
                         new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
@@ -69,6 +79,7 @@ class UnjoinedRequestsTest {
         final Nemcon nemcon;
         final JdbcTemplate database;
         final Map<String, String> headers = new HashMap<>();
+        final MockHttpServletResponse response = new MockHttpServletResponse();
 
         Service(ApplicationContext context) throws Exception {
             this.context = context;
@@ -119,8 +130,14 @@ class UnjoinedRequestsTest {
                 new MockFilterChain(
                                 mock(Servlet.class),
                                 Stream.concat(mapped, Stream.of(last)).toArray(Filter[]::new))
-                        .doFilter(request, new MockHttpServletResponse());
+                        .doFilter(request, response);
             });
+        }
+
+        Receipt receipt() {
+            return Receipt.parse(
+                    response.getHeader(Receipt.HEADER),
+                    NumberedCall.parse(headers.get(TransactionContext.HEADER), headers.get(NumberedCall.HEADER)));
         }
 
         void assertNothingStoredBecauseOf(String subject) {
@@ -131,25 +148,39 @@ class UnjoinedRequestsTest {
         }
     }
 
+    @Test
+    void aModifyingRequestThatIsNotJoinedStoresNothing() {
+        application
+                .withPropertyValues("nemcon.services.join=required", "nemcon.services.join-paths=/stock/*")
+                .run(context -> {
+                    Service service = new Service(context);
+
+                    for (Runnable write : List.<Runnable>of(service::write, service::writeInOwnTransaction)) {
+                        assertThatThrownBy(() -> service.serve("POST", "/returns/42", write))
+                                .hasRootCauseInstanceOf(RiskRefusedException.class);
+                    }
+
+                    service.assertNothingStoredBecauseOf("/returns");
+                });
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "POST, nemcon.services.join=required",
-        "GET, nemcon.services.join=required",
-        "POST, nemcon.services.join=never",
-        "GET, spring.application.name=stock"
+        "POST, nemcon.services.join=never, INDEPENDENT",
+        "GET, nemcon.services.join=required, DECLINED",
+        "GET, spring.application.name=stock, DECLINED"
     })
-    void aRequestThatIsNotJoinedStoresNothing(String method, String property) {
+    void aReadingRequestAndAServiceThatNeverJoinsMayWrite(String method, String property, Receipt.Kind kind) {
         application
                 .withPropertyValues(property, "nemcon.services.join-paths=/stock/*")
                 .run(context -> {
                     Service service = new Service(context);
 
-                    for (Runnable write : List.<Runnable>of(service::write, service::writeInOwnTransaction)) {
-                        assertThatThrownBy(() -> service.serve(method, "/returns/42", write))
-                                .hasRootCauseInstanceOf(RiskRefusedException.class);
-                    }
+                    service.serve(method, "/returns/42", service::write);
 
-                    service.assertNothingStoredBecauseOf("/returns");
+                    assertThat(service.rows()).isOne();
+                    assertThat(service.receipt().kind()).isEqualTo(kind);
+                    assertThat(service.nemcon.risks().needingAttention()).isEmpty();
                 });
     }
 
@@ -173,8 +204,8 @@ class UnjoinedRequestsTest {
     @ParameterizedTest
     @EnumSource(names = {"UNARY", "CLIENT_STREAMING"})
     @SuppressWarnings("unchecked") // of the mock
-    void aGrpcCallThatIsNotJoinedStoresNothing(MethodDescriptor.MethodType type) {
-        application.withPropertyValues("nemcon.services.join=never").run(context -> {
+    void aGrpcCallStoresNothingIfTheSettingToJoinIsMissing(MethodDescriptor.MethodType type) {
+        application.run(context -> {
             Service service = new Service(context);
             MethodDescriptor.Marshaller<String> text = mock(MethodDescriptor.Marshaller.class);
             ServerCall<String, String> call = new UnansweredCall(MethodDescriptor.newBuilder(text, text)
@@ -204,22 +235,33 @@ class UnjoinedRequestsTest {
                         listener.onMessage("an item");
                         listener.onHalfClose();
                     }))
-                    .hasRootCauseInstanceOf(RiskRefusedException.class);
+                    .hasStackTraceContaining("nemcon.services.join");
 
-            service.assertNothingStoredBecauseOf("shop.Stock:Take");
+            assertThat(service.rows()).isZero();
         });
     }
 
     @Test
-    void aWebFluxServerThatIsSetToJoinDoesNotStart() {
-        ReactiveWebApplicationContextRunner reactive = new ReactiveWebApplicationContextRunner()
+    void aWebFluxServerRefusesOnlyModifyingRequestsWithATransaction() {
+        new ReactiveWebApplicationContextRunner()
                 .withConfiguration(NEMCON)
-                .withPropertyValues(REFUSING);
+                .withPropertyValues(IN_MEMORY, "nemcon.services.join=supported")
+                .run(context -> {
+                    List<String> served = new ArrayList<>();
+                    WebFilterChain handler = exchange -> Mono.fromRunnable(
+                            () -> served.add(exchange.getRequest().getPath().value()));
+                    Consumer<MockServerHttpRequest.BaseBuilder<?>> serve = request -> context.getBean(WebFilter.class)
+                            .filter(MockServerWebExchange.from(request), handler)
+                            .block();
 
-        reactive.run(context -> assertThat(context).hasNotFailed());
-        reactive.withPropertyValues("nemcon.services.join=supported").run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("refused risk unjoined-request:webflux"));
+                    serve.accept(MockServerHttpRequest.post("/outside"));
+                    serve.accept(MockServerHttpRequest.get("/read").header(TransactionContext.HEADER, "any"));
+                    assertThatThrownBy(() -> serve.accept(
+                                    MockServerHttpRequest.post("/take").header(TransactionContext.HEADER, "any")))
+                            .hasMessageContaining("refused risk unjoined-request:webflux");
+
+                    assertThat(served).containsExactly("/outside", "/read");
+                });
     }
 
     private static final class UnansweredCall extends ServerCall<String, String> {

@@ -452,7 +452,7 @@ class JoinedManagersIT {
     private static void serve(ConfigurableApplicationContext service, Nemcon caller, Runnable call) {
         try (JoinedScope scope = service.getBean(Nemcon.class)
                 .propagation()
-                .join(caller.propagation().require())) {
+                .joinOnce(caller.propagation().beginCall().numbered(), "POST /")) {
             call.run();
         }
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
