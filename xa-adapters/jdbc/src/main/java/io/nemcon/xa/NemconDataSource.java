@@ -13,7 +13,6 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.failover.CounterSteps;
 import io.nemcon.xa.handle.WatchedConnections;
 import io.nemcon.xa.local.LocalDatabase;
-import io.nemcon.xa.pool.ApplicationPool;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.ConnectionPool;
@@ -94,8 +93,15 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         this.transactionRequired = transactionRequired;
         this.statements = new StatementChecks(
                 database instanceof LocalDatabase ? access.settings().withMode(Mode.LOCAL) : access.settings());
-        this.watched = new WatchedConnections(
-                name, enlister, pool instanceof ApplicationPool ? pool.dataSource() : null, statements::schemaChanged);
+        GuardedConnections guard = new GuardedConnections(
+                name,
+                enlister,
+                database,
+                pool,
+                this::beginIfIntact,
+                this::handOver,
+                access.settings().verifyTimeout());
+        this.watched = new WatchedConnections(name, enlister, guard, statements::schemaChanged);
     }
 
     /**
@@ -172,17 +178,32 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         for (int left = pool.maximumSize(); ; left--) {
             BorrowedConnection borrowed = new BorrowedConnection(pool, borrowIntact());
             try {
-                timeouts.set(borrowed, context.millisLeft());
-                WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
-                admission.observe(branch, id, borrowed.connection());
-                statements.apply(branch, context, borrowed.connection());
-                return branch;
+                return begin(id, context, borrowed);
             } catch (SQLException e) {
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
                     throw e;
                 }
             }
         }
+    }
+
+    private WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
+        timeouts.set(borrowed, context.millisLeft());
+        WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
+        admission.observe(branch, id, borrowed.connection());
+        statements.apply(branch, context, borrowed.connection());
+        return branch;
+    }
+
+    private WorkBranch beginIfIntact(BranchId id, BranchContext context, BorrowedConnection borrowed)
+            throws SQLException {
+        try {
+            intactness.check(borrowed.connection());
+        } catch (SQLException e) {
+            borrowed.discard();
+            throw e;
+        }
+        return begin(id, context, borrowed);
     }
 
     private Connection borrowIntact() throws SQLException {
@@ -205,12 +226,11 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         for (int left = pool.maximumSize(); ; left--) {
             Connection connection = borrow();
             try {
-                database.useAlone(connection);
-                if (forNemcon) {
-                    return connection;
+                if (!forNemcon) {
+                    return handOver(connection);
                 }
-                timeouts.reset(connection);
-                return pool.handOver(connection);
+                database.useAlone(connection);
+                return connection;
             } catch (SQLException e) {
                 pool.evict(connection);
                 if (left <= 0 || !String.valueOf(e.getSQLState()).startsWith(CONNECTION_LOST)) {
@@ -218,6 +238,12 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                 }
             }
         }
+    }
+
+    private Connection handOver(Connection connection) throws SQLException {
+        database.useAlone(connection);
+        timeouts.reset(connection);
+        return pool.handOver(connection);
     }
 
     /** Tries the next connection if one is dead or leads to a former primary: after a failover they all do. */
@@ -340,9 +366,6 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (type == ResourceName.class) { // The outbox asks for the name through the application's wrappers.
             return type.cast(name);
-        }
-        if (type == WatchedConnections.class) {
-            return type.cast(watched);
         }
         return type.isInstance(this) ? type.cast(this) : pool.dataSource().unwrap(type);
     }

@@ -1,6 +1,7 @@
 package io.nemcon.jms;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.Risk;
@@ -21,10 +22,12 @@ final class MessageRisks {
 
     private final RiskRegistry risks;
     private final TransactionManager transactions;
+    private final Enlister enlister;
 
     MessageRisks(Nemcon nemcon) {
         this.risks = RiskRegistry.of(nemcon.risks());
         this.transactions = nemcon.transactionManager();
+        this.enlister = nemcon.enlister();
     }
 
     /** Returns a destination's name in the form of a risk's subject. */
@@ -78,6 +81,14 @@ final class MessageRisks {
         } catch (SQLException refused) {
             RiskRefusedException cause = RiskRegistry.refusalIn(refused);
             throw cause == null ? new IllegalStateException(refused.getMessage(), refused) : cause;
+        }
+        String lock = enlister.lockThatNeedsGuard();
+        if (lock != null) {
+            risks.check(
+                    RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                    resource,
+                    "A thread that holds " + lock + " sends to " + resource + " without a transaction, so the message"
+                            + " would go out even if the lock had been lost");
         }
     }
 

@@ -132,6 +132,18 @@ class RefusedMessagesTest {
     }
 
     @Test
+    void aThreadThatHoldsALockSendsOnlyInATransaction() throws Exception {
+        nemcon.locks().lock("mailer").lock();
+        assertThatThrownBy(() -> Messages.send(jobs, "locked", "alone"))
+                .hasStackTraceContaining("refused risk connection-outside-transaction");
+        tx.begin();
+        Messages.send(jobs, "locked", "guarded");
+        tx.commit();
+
+        assertThat(Messages.receive(jobs, "locked")).isEqualTo("guarded");
+    }
+
+    @Test
     void ordinaryUseInsideOutsideAndAfterTransactionsIsNoRisk() throws Exception {
         try (JMSContext listener = jobs.forListeners().createContext();
                 JMSConsumer subscriber = listener.createConsumer(listener.createTopic("prices"))) {

@@ -4,6 +4,7 @@ import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import org.jspecify.annotations.Nullable;
 
 /** Enlists resource adapters' work in the calling thread's transaction. Thread-safe. */
@@ -37,6 +38,24 @@ public interface Enlister {
     default void beforeUnenlistedWrite(String resource) throws SQLException {}
 
     /**
+     * Describes a distributed lock of the calling thread that only a transaction can make its writes depend on, because
+     * the thread has taken no precaution of its own; null if it has none. Cheap.
+     */
+    default @Nullable String lockThatNeedsGuard() {
+        return null;
+    }
+
+    /**
+     * Runs a write as a transaction of its own, which commits only if the calling thread still has its locks. Returns
+     * what the write does.
+     *
+     * @throws SQLException if the write or its commit fails; with SQLSTATE 08007 if the outcome is unknown
+     */
+    default @Nullable Object runGuarded(Write write) throws SQLException {
+        throw new SQLFeatureNotSupportedException(getClass().getName() + " does not implement runGuarded");
+    }
+
+    /**
      * Whether last resource commit is enabled, so that one branch that cannot be prepared may share a transaction with
      * others.
      */
@@ -49,6 +68,12 @@ public interface Enlister {
      * database. May wait a second for the coordinator.
      */
     default void closed(ResourceName resource) {}
+
+    /** Enlists a resource and writes to it. */
+    interface Write {
+        @Nullable
+        Object run() throws SQLException;
+    }
 
     /** Opens a branch: takes a connection and starts the branch on it. */
     interface BranchFactory {

@@ -29,8 +29,23 @@ public final class WriteChecks {
 
     private final List<OutsideTransaction> checks = new CopyOnWriteArrayList<>();
 
+    private volatile boolean spareOnlyDatabase;
+
     WriteChecks(RiskRegistry risks) {
         this.risks = risks;
+    }
+
+    /**
+     * Lets a connection from before a transaction write beside it while the application has one resource. For a
+     * framework whose own transactions leave such a connection out too, as Spring's do.
+     */
+    public void spareOnlyDatabase() {
+        spareOnlyDatabase = true;
+    }
+
+    /** Whether {@link #spareOnlyDatabase} applies. */
+    public boolean sparesOnlyDatabase() {
+        return spareOnlyDatabase && !risks.hasSeveralResources();
     }
 
     /** Until the result is closed, each write of the calling thread is this risk, unless it has joined a caller. */

@@ -65,7 +65,8 @@ final class ForeignTransactions implements WriteChecks.OutsideTransaction {
                 risks.checkStatement(
                         RiskKind.FOREIGN_TRANSACTION,
                         resource,
-                        "A thread writes to " + resource + " in a transaction of " + manager.name());
+                        "A thread writes to " + resource + " in a transaction of " + manager.name()
+                                + ", which Nemcon's resources do not join, so the write would survive its rollback");
             }
         }
     }

@@ -106,7 +106,6 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 inMemory,
                 risks);
         risks.writes().add(new ForeignTransactions(risks));
-        risks.writes().add(new UnguardedWrites(threadLocks, risks));
         this.joinedTransactions = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(environment, joinedTransactions, closeTimeout);
         this.lockWaitReporter = new WaitReporter(environment, this::forEachOpenTransaction);
@@ -292,7 +291,12 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     public Enlister enlister() {
         return new ThreadEnlister(
-                threadTransactions, config.lastResourceCommit(), sessions.deciders(), environment.risks());
+                threadTransactions,
+                config.lastResourceCommit(),
+                sessions.deciders(),
+                environment.risks(),
+                environment.threadLocks(),
+                new GuardingTransactions(this));
     }
 
     public Propagation propagation() {

@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.session.Deciders;
 import io.nemcon.core.id.ResourceName;
@@ -11,7 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Enlists adapters' work in the calling thread's transaction. Thread-safe. */
 record ThreadEnlister(
-        ThreadTransactions threadTransactions, boolean databasesDecide, Deciders lastResources, RiskRegistry risks)
+        ThreadTransactions threadTransactions,
+        boolean databasesDecide,
+        Deciders lastResources,
+        RiskRegistry risks,
+        ThreadHolds locks,
+        GuardingTransactions guarding)
         implements Enlister {
 
     @Override
@@ -32,7 +38,7 @@ record ThreadEnlister(
     @Override
     public void beforeUnenlistedWrite(String resource) throws SQLException {
         NemconTransaction current = threadTransactions.current();
-        if (current == null || current.isCompleted()) {
+        if (current == null || current.isCompleted() || risks.writes().sparesOnlyDatabase()) {
             risks.writes().beforeWriteOutsideTransaction(resource);
             return;
         }
@@ -40,12 +46,23 @@ record ThreadEnlister(
             risks.checkStatement(
                     RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
                     resource,
-                    "The connection was taken before the transaction began, or its data source is not enlisted");
+                    "A connection to " + resource
+                            + " writes outside of its thread's transaction, because it was taken before that began, so the write would survive a rollback");
             risks.writes().beforeWriteOutsideTransaction(resource);
         } catch (SQLException refused) {
             current.onRefusedWrite(refused);
             throw refused;
         }
+    }
+
+    @Override
+    public @Nullable String lockThatNeedsGuard() {
+        return locks.lockWithoutPrecautions();
+    }
+
+    @Override
+    public @Nullable Object runGuarded(Write write) throws SQLException {
+        return guarding.run(write);
     }
 
     @Override

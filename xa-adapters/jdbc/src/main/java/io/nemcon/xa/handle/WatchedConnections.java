@@ -1,76 +1,48 @@
 package io.nemcon.xa.handle;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.branch.Enlister;
-import io.nemcon.client.internal.RiskRegistry;
-import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.core.id.ResourceName;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps connections that belong to no transaction, so that the risks of each write are checked before it runs. All
- * else stays as it is: a wrapper has the public interfaces of its connection, and unwraps to whatever that does.
- * Thread-safe.
+ * Wraps connections that belong to no transaction, so that each write is checked for risks before it runs, and is
+ * guarded by the distributed locks of its thread. All else stays as it is: a wrapper has the public interfaces of its
+ * connection, and unwraps to whatever that does. Thread-safe.
+ *
+ * @param schemaChanges gets each statement that has changed the schema
  */
-public final class WatchedConnections {
+public record WatchedConnections(
+        ResourceName resource, Enlister enlister, Guard guard, Consumer<String> schemaChanges) {
 
-    private final Check check;
-    private volatile boolean wraps;
-    private volatile boolean listedAsNotChecked;
-
-    /**
-     * HikariCP ignores the eviction of a connection that is not of its own class. The connections of an application's
-     * HikariCP pool are therefore left as they are, unless risks are refused or {@link #evictionsAreUnwrapped} is called.
-     *
-     * @param applicationPool the application's pool that the connections come from; otherwise null
-     * @param schemaChanges gets each statement that has changed the schema
-     */
-    public WatchedConnections(
-            ResourceName resource,
-            Enlister enlister,
-            @Nullable DataSource applicationPool,
-            Consumer<String> schemaChanges) {
-        this.check = new Check(resource.value(), enlister, schemaChanges);
-        this.wraps = !(applicationPool instanceof HikariDataSource)
-                || enlister.risks().policy() == RiskPolicy.REFUSE;
+    /** Runs work as a transaction of its own, whose only branch is on the given connection in auto-commit mode. */
+    public interface Guard {
+        @Nullable
+        Object run(Connection connection, BranchWork work) throws SQLException;
     }
 
-    /** Declares that the application reaches its pool through a proxy, which evicts {@link #unwatched} connections. */
-    public void evictionsAreUnwrapped() {
-        wraps = true;
+    /** The work of such a transaction. */
+    public interface BranchWork {
+        @Nullable
+        Object run(Connection handle) throws SQLException;
     }
 
     /** Returns the connection for the application. */
     public Connection watch(Connection connection) {
-        if (wraps) {
-            return WatchedObject.connection(connection, check);
-        }
-        if (!listedAsNotChecked) {
-            RiskRegistry.of(check.enlister().risks())
-                    .notChecked(
-                            RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
-                            check.resource(),
-                            "the connections that the application's HikariCP pool gives out outside transactions are"
-                                    + " watched only with RiskPolicy.REFUSE. Until then, no other risk of their writes is"
-                                    + " found either");
-            listedAsNotChecked = true;
-        }
-        return connection;
+        return WatchedObject.connection(
+                connection, new WatchedSession(connection, resource.value(), enlister, guard, schemaChanges));
     }
 
-    /**
-     * Returns a wrapper that calls {@link Enlister#beforeUnenlistedWrite} before each statement that changes rows.
-     *
-     * @param resource the subject of the risks
-     */
+    /** Wraps a connection of a data source that is not enlisted, whose writes no lock can guard. */
     public static Connection watch(Connection connection, String resource, Enlister enlister) {
-        return WatchedObject.connection(connection, new Check(resource, enlister, sql -> {}));
+        Guard impossible = (unenlisted, work) -> {
+            throw new SQLException(resource + " is not enlisted, so no distributed lock can guard its writes", "25000");
+        };
+        return WatchedObject.connection(
+                connection, new WatchedSession(connection, resource, enlister, impossible, sql -> {}));
     }
 
     /** Returns the connection behind a wrapper, as its pool knows it; any other connection as it is. */
@@ -80,13 +52,5 @@ public final class WatchedConnections {
                         && Proxy.getInvocationHandler(connection) instanceof WatchedObject watched
                 ? (Connection) watched.target()
                 : connection;
-    }
-
-    /** What is told of a connection's statements. */
-    record Check(String resource, Enlister enlister, Consumer<String> schemaChanges) {
-
-        void beforeWrite() throws SQLException {
-            enlister.beforeUnenlistedWrite(resource);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.nemcon.xa.handle;
 
-import io.nemcon.xa.handle.WatchedConnections.Check;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -11,7 +10,9 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,26 +33,25 @@ final class WatchedObject implements InvocationHandler {
     };
 
     private final Object target;
-    private final Check check;
+    private final WatchedSession session;
 
     /** What has created the target, as the application knows it; null for a connection. */
     private final @Nullable Object parent;
 
-    private boolean preparedChange;
-    private boolean batchedChange;
+    /** The SQL of a prepared statement; otherwise null. */
+    private @Nullable String preparedSql;
+
+    private final List<String> batch = new ArrayList<>();
     private boolean updatable;
 
-    /** The statement's latest text, if that changes the schema. */
-    private @Nullable String definition;
-
-    private WatchedObject(Object target, Check check, @Nullable Object parent) {
+    private WatchedObject(Object target, WatchedSession session, @Nullable Object parent) {
         this.target = target;
-        this.check = check;
+        this.session = session;
         this.parent = parent;
     }
 
-    static Connection connection(Connection target, Check check) {
-        return (Connection) new WatchedObject(target, check, null).proxy(Connection.class);
+    static Connection connection(Connection target, WatchedSession session) {
+        return (Connection) new WatchedObject(target, session, null).proxy(Connection.class);
     }
 
     Object target() {
@@ -61,43 +61,44 @@ final class WatchedObject implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] args) throws Throwable {
         Object first = args == null ? null : args[0];
-        switch (method.getName()) {
-            case "equals" -> {
-                return proxy == first
-                        || target.equals(
-                                first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
-            }
-            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" ->
-                checkIf(first instanceof String sql ? note(sql) : preparedChange);
-            case "addBatch" -> batchedChange |= first instanceof String sql ? note(sql) : preparedChange;
-            case "clearBatch" -> batchedChange = false;
-            case "executeBatch", "executeLargeBatch" -> {
-                checkIf(batchedChange);
-                batchedChange = false;
-            }
-            case "insertRow", "updateRow", "deleteRow" -> check.beforeWrite();
-            case "unwrap" -> {
-                return unwrap(method, args);
-            }
-            default -> {}
+        if (method.getName().equals("equals")) {
+            return proxy == first
+                    || target.equals(first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
         }
-        Object result = forward(method, args);
-        if (definition != null && method.getName().startsWith("execute")) {
-            check.schemaChanges().accept(definition);
+        if (method.getName().equals("unwrap")) {
+            return unwrap(method, args);
         }
+        Object result = call(method, args, first instanceof String sql ? sql : preparedSql);
         return result == null || !method.getReturnType().isInterface() ? result : watched(proxy, method, args, result);
     }
 
-    /** Returns whether the text changes rows. */
-    private boolean note(String sql) {
-        definition = RowChanges.isDefinition(sql) ? sql : null;
-        return RowChanges.in(sql);
-    }
-
-    private void checkIf(boolean changesRows) throws SQLException {
-        if (changesRows) {
-            check.beforeWrite();
+    /** @param sql what the call runs or adds to a batch, if it does that */
+    private @Nullable Object call(Method method, Object @Nullable [] args, @Nullable String sql) throws Throwable {
+        switch (method.getName()) {
+            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
+                if (sql != null && target instanceof Statement statement) {
+                    return session.run(statement, List.of(sql), () -> execute(method, args));
+                }
+            }
+            case "executeBatch", "executeLargeBatch" -> {
+                List<String> texts = List.copyOf(batch);
+                return session.run((Statement) target, texts, () -> {
+                    batch.clear();
+                    return execute(method, args);
+                });
+            }
+            case "insertRow", "updateRow", "deleteRow" -> {
+                return session.run(((ResultSet) target).getStatement(), List.of(""), () -> execute(method, args));
+            }
+            case "addBatch" -> {
+                if (sql != null && (args != null || batch.isEmpty())) {
+                    batch.add(sql);
+                }
+            }
+            case "clearBatch" -> batch.clear();
+            default -> {}
         }
+        return forward(method, args);
     }
 
     /** A class of the pool's own objects gives those, because not every pool unwraps to them. */
@@ -106,6 +107,10 @@ final class WatchedObject implements InvocationHandler {
             return target;
         }
         return forward(method, args);
+    }
+
+    private @Nullable Object execute(Method method, Object @Nullable [] args) throws SQLException {
+        return HandleProxy.call(target, method, args == null ? new Object[0] : args);
     }
 
     private @Nullable Object forward(Method method, Object @Nullable [] args) throws Throwable {
@@ -128,9 +133,9 @@ final class WatchedObject implements InvocationHandler {
         if (!isStatement && type != DatabaseMetaData.class && !(updatable && type == ResultSet.class)) {
             return result;
         }
-        WatchedObject child = new WatchedObject(result, check, proxy);
+        WatchedObject child = new WatchedObject(result, session, proxy);
         if (isStatement && args != null) {
-            child.preparedChange = args[0] instanceof String sql && child.note(sql);
+            child.preparedSql = args[0] instanceof String sql ? sql : null;
             int concurrency = args[0] instanceof String ? 2 : 1;
             child.updatable = args.length > concurrency
                     && args[concurrency] instanceof Integer given

@@ -186,8 +186,6 @@ final class MariaDbFacts {
                             "the URL names no database, but undo mode needs the one that contains your tables and"
                                     + " their undo log",
                             "append the database name to the URL, as in jdbc:mariadb://host:3306/orders");
-                } else {
-                    findings.addAll(UncapturedRoutines.check(server.connection()));
                 }
                 return;
             }

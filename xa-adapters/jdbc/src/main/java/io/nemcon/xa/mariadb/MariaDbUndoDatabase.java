@@ -137,6 +137,17 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
         MariaDbUndoSession.leave(own, place);
     }
 
+    /** In MySQL the undo log draws its numbers from an AUTO_INCREMENT column. */
+    @Override
+    public BorrowedConnection.Cleanup saveSession(Connection connection) throws SQLException {
+        Connection own = Drivers.own(connection, settings.url());
+        if (!ServerKind.isMySql(own)) {
+            return ended -> {};
+        }
+        String lastId = Queries.text(own, "SELECT LAST_INSERT_ID()");
+        return ended -> Queries.text(own, "SELECT LAST_INSERT_ID(" + lastId + ")");
+    }
+
     @Override
     public void cleanSession(Connection connection) throws SQLException {
         MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);

@@ -54,7 +54,15 @@ public final class ApplicationPool implements ConnectionPool {
         if (closed) {
             throw new SQLException("the data source of resource " + name + " is closed");
         }
-        LentConnection connection = lender.borrow();
+        return started(lender.borrow());
+    }
+
+    @Override
+    public Connection takeBack(Connection handedOver) throws SQLException {
+        return started(lender.lent(handedOver));
+    }
+
+    private Connection started(LentConnection connection) throws SQLException {
         try {
             connection.start(autoCommit);
             return connection;

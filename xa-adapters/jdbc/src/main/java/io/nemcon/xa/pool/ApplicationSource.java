@@ -143,7 +143,7 @@ public final class ApplicationSource implements SideConnections, AutoCloseable {
         return connection;
     }
 
-    private LentConnection lent(Connection pooled) throws SQLException {
+    LentConnection lent(Connection pooled) throws SQLException {
         return new LentConnection(source, pooled, driver);
     }
 

@@ -54,6 +54,17 @@ public interface AdaptedDatabase {
     /** Puts a connection of the pool into auto-commit mode, for use outside of transactions. */
     void useAlone(Connection connection) throws SQLException;
 
+    /** Called before a branch begins on a connection that the application is using in auto-commit mode. */
+    default void interruptUseAlone(Connection connection) throws SQLException {}
+
+    /**
+     * Notes what the beginning or the end of such a branch would change in the application's session, and returns what
+     * restores that.
+     */
+    default BorrowedConnection.Cleanup saveSession(Connection connection) throws SQLException {
+        return ended -> {};
+    }
+
     /**
      * Called before Nemcon runs transactions of its own on an unused connection that goes on to a branch. Gives up what the
      * last branch has prepared there for the next one.

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.internal.DriverConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ public final class BorrowedConnection {
     private boolean filtered = true;
     private boolean settled;
     private Cleanup cleanup = connection -> {};
+
+    /** Null unless {@link #keepOpen} was called. */
+    private @Nullable CompletableFuture<Boolean> givenBack;
 
     /** Undoes a change of the session's settings. */
     public interface Cleanup {
@@ -66,6 +70,16 @@ public final class BorrowedConnection {
     }
 
     /**
+     * Has {@link #giveBack} leave the connection open, because the application still has it. The result completes with
+     * true then, and with false if the connection is discarded.
+     */
+    public CompletableFuture<Boolean> keepOpen() {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        givenBack = result;
+        return result;
+    }
+
+    /**
      * Returns the connection to the pool, which closes its statements. Only for one that is known to be without a
      * transaction.
      */
@@ -82,6 +96,10 @@ public final class BorrowedConnection {
             return;
         }
         settled = true;
+        if (givenBack != null) {
+            givenBack.complete(true);
+            return;
+        }
         try {
             connection.close();
         } catch (SQLException broken) {
@@ -173,5 +191,8 @@ public final class BorrowedConnection {
         }
         settled = true;
         pool.evict(connection);
+        if (givenBack != null) {
+            givenBack.complete(false);
+        }
     }
 }

@@ -69,6 +69,12 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
     }
 
     @Override
+    public Connection takeBack(Connection handedOver) throws SQLException {
+        handedOver.setAutoCommit(pool.isAutoCommit());
+        return handedOver;
+    }
+
+    @Override
     public void evict(Connection borrowed) {
         pool.evictConnection(borrowed);
     }

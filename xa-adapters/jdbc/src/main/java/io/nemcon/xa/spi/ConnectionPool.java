@@ -42,6 +42,9 @@ public interface ConnectionPool {
         return borrowed;
     }
 
+    /** Reverses {@link #handOver} for a connection that is still in auto-commit mode. Returns it as borrowed. */
+    Connection takeBack(Connection handedOver) throws SQLException;
+
     /** Removes a borrowed connection from the pool. The physical connection is closed in the background. */
     void evict(Connection borrowed);
 

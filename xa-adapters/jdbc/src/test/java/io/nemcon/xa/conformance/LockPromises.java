@@ -119,7 +119,7 @@ final class LockPromises {
         ContractCase.eventually().until(() -> holders(ledger, name).isEmpty());
     }
 
-    private static List<LockAnswer.Claimant> holders(AgentPort ledger, String name) throws Exception {
+    static List<LockAnswer.Claimant> holders(AgentPort ledger, String name) throws Exception {
         LockAnswer.Locks all = (LockAnswer.Locks)
                 ledger.query(new LockQuery.Locks("", "", 100)).get();
         return all.locks().stream()

@@ -26,6 +26,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.file.Path;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -158,21 +159,75 @@ class WriteRisksTest {
     }
 
     @Test
-    void aWriteUnderALockNeedsATransactionOrTheFencingToken() throws Exception {
+    void aBatchUnderALockIsAllOrNothingAndSaysSo() throws Exception {
+        start(RiskPolicy.REFUSE);
+        nemcon.locks().lock("stock").lock();
+        try (Connection connection = source.getConnection();
+                Statement batch = connection.createStatement()) {
+            batch.addBatch(INSERT);
+            batch.addBatch(INSERT);
+
+            assertThatThrownBy(batch::executeBatch)
+                    .isInstanceOfSatisfying(BatchUpdateException.class, failed -> assertThat(failed.getUpdateCounts())
+                            .containsOnly(Statement.EXECUTE_FAILED));
+        }
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void aResultSetWritesAndTheSchemaChangesUnderALock() throws Exception {
+        start(RiskPolicy.REFUSE);
+        nemcon.locks().lock("stock").lock();
+        execute("create table other (id int)");
+        execute("truncate table item");
+        try (Connection connection = source.getConnection()) {
+            ResultSet rows = connection
+                    .createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)
+                    .executeQuery("select * from item");
+            rows.moveToInsertRow();
+            rows.updateInt(1, 1);
+            rows.insertRow();
+        }
+        assertThat(rows()).isOne();
+        assertThat(risks()).isEmpty();
+    }
+
+    @Test
+    void aConnectionsOwnTransactionUnderALockNeedsTheFencingToken() throws Exception {
         start(RiskPolicy.REFUSE);
         DistributedLock lock = nemcon.locks().lock("stock");
         lock.lock();
-        transactions.begin();
-        execute("delete from item");
-        transactions.commit();
-        assertThat(risks()).isEmpty();
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("begin");
+            assertRefused(() -> statement.execute(INSERT));
+            statement.execute("rollback");
+            statement.execute(INSERT);
 
-        assertRefused(() -> execute(INSERT));
-        assertThat(rows()).isZero();
-        assertThat(risks()).containsExactly(RiskKind.UNGUARDED_WRITE.id() + ":shop");
+            connection.setAutoCommit(false);
+            assertRefused(() -> statement.execute("delete from item"));
+            statement.execute("insert into item values (" + (2 + lock.token() % 100) + ")");
+            connection.commit();
+        }
+        assertThat(rows()).isEqualTo(2);
+    }
 
-        execute("insert into item values (" + lock.token() + ")");
-        lock.unlock();
+    @Test
+    void aFrameworksOnlyDatabaseMayWriteBesideATransaction() throws Exception {
+        start(RiskPolicy.REFUSE);
+        RiskRegistry.of(nemcon.risks()).writes().spareOnlyDatabase();
+        nemcon.locks().lock("stock").lock();
+        try (Connection early = source.getConnection();
+                HikariDataSource pool = ownPool()) {
+            transactions.begin();
+            early.createStatement().execute(INSERT);
+            assertThat(transactions.getStatus()).isEqualTo(Status.STATUS_ACTIVE);
+
+            NemconDataSource second = borrowingFrom(pool);
+            assertRefused(() -> early.createStatement().execute("delete from item"));
+            transactions.rollback();
+            second.close();
+        }
         assertThat(rows()).isOne();
     }
 
@@ -205,8 +260,8 @@ class WriteRisksTest {
         writeAndTryToCommit();
         transactions.rollback();
         transactions.begin();
-        execute("delete from item");
         try (Connection reader = source.getConnection()) {
+            execute("delete from item");
             assertThatThrownBy(() -> reader.setAutoCommit(true)).isInstanceOf(SQLException.class);
         }
         transactions.commit();
@@ -220,7 +275,7 @@ class WriteRisksTest {
     }
 
     @Test
-    void theConnectionsOfAnOwnHikariPoolAreWatchedIfRisksAreRefused() throws Exception {
+    void theConnectionsOfAnOwnHikariPoolAreWatched() throws Exception {
         start(RiskPolicy.REFUSE);
         try (HikariDataSource pool = ownPool();
                 NemconDataSource own = borrowingFrom(pool)) {
@@ -232,30 +287,6 @@ class WriteRisksTest {
             Connection physical = early.unwrap(JdbcConnection.class);
             pool.evictConnection(early.unwrap(ProxyConnection.class));
             await().until(physical::isClosed);
-        }
-    }
-
-    @Test
-    void theConnectionsOfAnOwnHikariPoolAreListedAsNotCheckedByDefault() throws Exception {
-        start(RiskPolicy.WARN);
-        try (HikariDataSource pool = ownPool();
-                NemconDataSource own = borrowingFrom(pool)) {
-            transactions.begin();
-            own.getConnection().close();
-            transactions.commit();
-            assertThat(nemcon.risks().list()).noneMatch(risk -> risk.kind() == RiskKind.CONNECTION_OUTSIDE_TRANSACTION);
-
-            own.getConnection().close();
-            assertThat(nemcon.risks().list())
-                    .filteredOn(risk -> risk.status() == Risk.Status.NOT_CHECKED)
-                    .extracting(Risk::key)
-                    .contains("connection-outside-transaction:own");
-
-            RiskRegistry.of(nemcon.risks()).withdraw(RiskKind.CONNECTION_OUTSIDE_TRANSACTION, "own");
-            own.getConnection().close();
-            assertThat(nemcon.risks().list())
-                    .as("only the first borrow calls the registry")
-                    .noneMatch(risk -> risk.kind() == RiskKind.CONNECTION_OUTSIDE_TRANSACTION);
         }
     }
 

@@ -46,7 +46,6 @@ final class DataSourceProxies {
 
     /** Returns a proxy whose connections are those of the database, and which unwraps to it. */
     static DataSource of(DataSource original, NemconDataSource database) throws SQLException {
-        database.unwrap(WatchedConnections.class).evictionsAreUnwrapped();
         return create(original, database, call -> {
             Object[] login = call.getArguments();
             return login.length == 2

@@ -59,6 +59,16 @@ record IdGenerators(Enlister transactions) implements Enlister {
     }
 
     @Override
+    public @Nullable String lockThatNeedsGuard() {
+        return transactions.lockThatNeedsGuard();
+    }
+
+    @Override
+    public @Nullable Object runGuarded(Write write) throws SQLException {
+        return transactions.runGuarded(write);
+    }
+
+    @Override
     public boolean databasesDecide() {
         return transactions.databasesDecide();
     }

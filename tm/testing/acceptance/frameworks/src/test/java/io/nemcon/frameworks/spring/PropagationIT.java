@@ -14,6 +14,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -159,8 +160,13 @@ class PropagationIT extends SpringTest {
     void aTransactionManagerOfOneDataSourceIsRefusedInsideInWords() throws Exception {
         TransactionTemplate local = new TransactionTemplate(new DataSourceTransactionManager(databases.orders()));
 
-        steps().required(() -> assertThatThrownBy(() -> local.executeWithoutResult(status -> orderWithoutStock()))
-                .isInstanceOf(TransactionException.class)
-                .hasStackTraceContaining("is refused on this connection: call UserTransaction"));
+        Runnable ignoresRefusal =
+                () -> assertThatThrownBy(() -> local.executeWithoutResult(status -> orderWithoutStock()))
+                        .isInstanceOf(TransactionException.class)
+                        .hasStackTraceContaining("is refused on this connection: call UserTransaction");
+
+        assertThatThrownBy(() -> steps().required(ignoresRefusal::run))
+                .isInstanceOf(UnexpectedRollbackException.class)
+                .hasStackTraceContaining("library-commit");
     }
 }
