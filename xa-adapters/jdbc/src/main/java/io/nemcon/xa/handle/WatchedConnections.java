@@ -36,15 +36,6 @@ public record WatchedConnections(
                 connection, new WatchedSession(connection, resource.value(), enlister, guard, schemaChanges));
     }
 
-    /** Wraps a connection of a data source that is not enlisted, whose writes no lock can guard. */
-    public static Connection watch(Connection connection, String resource, Enlister enlister) {
-        Guard impossible = (unenlisted, work) -> {
-            throw new SQLException(resource + " is not enlisted, so no distributed lock can guard its writes", "25000");
-        };
-        return WatchedObject.connection(
-                connection, new WatchedSession(connection, resource, enlister, impossible, sql -> {}));
-    }
-
     /** Returns the connection behind a wrapper, as its pool knows it; any other connection as it is. */
     public static Connection unwatched(Connection connection) {
         return connection != null

@@ -72,6 +72,7 @@ final class ConfiguredDatabases {
         this.bootMigrations = bootMigrations;
         this.recoverables = recoverables;
         this.closedLast = closedLast;
+        RiskRegistry.of(nemcon.risks()).writes().spareOnlyDatabase();
     }
 
     /**
