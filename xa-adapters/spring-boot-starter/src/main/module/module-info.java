@@ -6,6 +6,7 @@ open module io.nemcon.spring.boot {
     requires io.nemcon.services;
     requires io.nemcon.servlet;
     requires transitive io.nemcon.xa;
+    requires java.management;
     requires org.slf4j;
     requires spring.aop;
     requires spring.beans;

@@ -492,6 +492,7 @@ public class NemconTransaction implements Transaction {
     void checkRisksOfChange() throws SQLException {
         if (!context.servesCalls()) {
             environment.risks().writes().beforeWriteInOwnTransaction();
+            onPossibleWrite(true); // The branches report their statements only if the transaction serves calls.
         }
     }
 

@@ -218,7 +218,7 @@ public final class TransactionControl {
 
     /**
      * Returns a test for whether the transaction may have written from now on, in this process or in a service that it
-     * calls. The test may ask the databases. Only for a thread that has joined the transaction.
+     * calls. The test may ask the databases. It sees the writes of a query's functions only while calls are served.
      */
     public BooleanSupplier watchWrites() {
         return transaction.writeCounts().watch();

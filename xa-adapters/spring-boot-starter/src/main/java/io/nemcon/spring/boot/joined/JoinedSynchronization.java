@@ -5,6 +5,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +43,8 @@ public final class JoinedSynchronization {
     /** The last outermost method of the running call. */
     private @Nullable TransactionDefinition lastMethod;
 
+    private final List<Runnable> endingsOfCall = new ArrayList<>(0);
+
     private boolean completing;
     private boolean calledBeforeCompletion;
 
@@ -76,16 +79,23 @@ public final class JoinedSynchronization {
         OF_THREAD.set(this);
         return () -> {
             try {
+                endingsOfCall.forEach(Runnable::run);
                 if (!completing) {
                     forgetMethod();
                     closeEntityManagers(true);
                 }
             } finally {
+                endingsOfCall.clear();
                 unbind.run();
                 state = ThreadState.take(ofThread);
                 OF_THREAD.set(outer);
             }
         };
+    }
+
+    /** Runs this on the thread of the running call when that ends. The commit waits for it. */
+    public void atEndOfCall(Runnable ending) {
+        endingsOfCall.add(ending);
     }
 
     // ---- @Transactional methods

@@ -46,13 +46,7 @@ public abstract class BeanWatcher
     protected abstract boolean watchInPlace(Object bean, String name);
 
     /** Adds the check to a new bean, and returns the object to use for it. */
-    protected Object watch(Object bean, String name) {
-        watchInPlace(bean, name);
-        return bean;
-    }
-
-    /** Called for a watched singleton when all singletons exist, because another one may have removed the check. */
-    protected void watchAgain(Object bean, String name) {}
+    protected abstract Object watch(Object bean, String name);
 
     /** A scoped proxy is left alone, because each bean behind it is post-processed when it is created. */
     @Override
@@ -89,7 +83,7 @@ public abstract class BeanWatcher
     }
 
     /** Lists the bean, at once or when the application has started. The reason gives the remedy. */
-    protected final void notChecked(String bean, String reason) {
+    private void notChecked(String bean, String reason) {
         if (!started) {
             unlisted.put(bean, reason);
         }
@@ -99,7 +93,7 @@ public abstract class BeanWatcher
     }
 
     /** A subject has no commas and spaces. */
-    protected static String subjectOf(String bean) {
+    private static String subjectOf(String bean) {
         return bean.replaceAll("[,\\s]+", "-");
     }
 
@@ -113,9 +107,7 @@ public abstract class BeanWatcher
             if (bean == null || bean instanceof ScopedObject || !concerns(bean)) {
                 continue;
             }
-            if (watched.contains(name)) {
-                watchAgain(bean, name);
-            } else if (!isMock(bean) && !watchInPlace(bean, name)) {
+            if (!watched.contains(name) && !isMock(bean) && !watchInPlace(bean, name)) {
                 notChecked(
                         name,
                         "The bean '" + name + "' was not post-processed, so Nemcon cannot see how transactions use it."

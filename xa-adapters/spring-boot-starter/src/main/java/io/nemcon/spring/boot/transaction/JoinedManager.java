@@ -19,6 +19,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Takes the place of a local transaction manager of the application. All of these share Nemcon's transactions, and each
@@ -117,6 +118,8 @@ final class JoinedManager extends SpringTransactionManager {
             if (!inside.isEmpty()) {
                 entering.forEach(member -> member.route(MethodScope.of(status)));
                 applyIsolation(definition.getIsolationLevel(), inside, entering, MethodScope.of(status));
+                String outer = String.valueOf(TransactionSynchronizationManager.getCurrentTransactionName());
+                watchMovedCommit(outer, status, definition);
             }
             enter(entering, status, definition, transaction);
         } catch (RuntimeException failed) {

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
 import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
@@ -40,6 +41,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient Routers routers;
     private final transient SharedConnections connections;
     private final transient @Nullable UnfinishedTransactions unfinished;
+    private final transient MovedCommits movedCommits;
     private final transient LazyProxies lazyProxies = new LazyProxies();
 
     /** @param beans has the application's exception translators and routing data sources */
@@ -50,6 +52,7 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
         this.unfinished = beans.getBeanProvider(UnfinishedTransactions.class).getIfAvailable();
+        this.movedCommits = new MovedCommits(RiskRegistry.of(nemcon.risks()));
         setAllowCustomIsolationLevels(true);
     }
 
@@ -87,6 +90,27 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         } else {
             routers.participate();
         }
+        if (!status.isNewTransaction()) {
+            watchIfOutermost(status, definition);
+        }
+    }
+
+    /** Without Nemcon, the outermost method of a listener or of a served call would commit by itself. */
+    private void watchIfOutermost(DefaultTransactionStatus status, TransactionDefinition definition) {
+        JoinedSynchronization joined = JoinedSynchronization.current();
+        ListenerScope listener = ListenerScope.current();
+        MethodScope scope = MethodScope.of(status);
+        if (joined != null && joined.isOutermost(status)) {
+            watchMovedCommit("a call", status, definition);
+        } else if (listener != null && listener.isOutsideMethods()) {
+            movedCommits.watch(listener.listener, definition, scope, control(), status::flush);
+            listener.enter(scope);
+        }
+    }
+
+    /** Called before a method that would commit by itself without Nemcon, and that writes its entities at its end. */
+    final void watchMovedCommit(String place, DefaultTransactionStatus status, TransactionDefinition definition) {
+        movedCommits.watch(place, definition, MethodScope.of(status), control(), () -> {});
     }
 
     private static boolean isOutermost(DefaultTransactionStatus status) {
