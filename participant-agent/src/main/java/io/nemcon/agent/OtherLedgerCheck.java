@@ -9,7 +9,6 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +34,6 @@ final class OtherLedgerCheck {
     private final OtherLedgers signs;
     private final String connectedSign;
     private final String lockingSign;
-    private final ReentrantLock firstLock = new ReentrantLock();
 
     private long nextCheckNanos;
     private volatile boolean takesLocks;
@@ -101,48 +99,37 @@ final class OtherLedgerCheck {
         if (takesLocks) {
             return;
         }
-        firstLock.lock();
         try {
-            if (!takesLocks) {
-                requireNoOtherInstance();
-                takesLocks = true;
-            }
-        } finally {
-            firstLock.unlock();
+            requireNoOtherInstance();
+            takesLocks = true;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt(); // That ends the wait for the lock too, and the next attempt asks again.
         }
     }
 
-    private void requireNoOtherInstance() {
+    private void requireNoOtherInstance() throws InterruptedException {
         Sighting other = claimSigns();
-        if (other.found()) {
+        boolean unanswered = !other.obstacle().isEmpty();
+        if (other.found() || (unanswered && risks.refused(RISK, resource) != null)) {
             risks.check(
                     RISK,
                     resource,
                     "another instance of " + port.clientName() + " is connected to this database with an embedded"
                             + " ledger of its own, so both would get the same locks and deliver the same messages");
-        } else if (other.obstacle().isEmpty()) {
-            risks.withdraw(RISK, resource);
-        } else {
+        } else if (unanswered) {
             risks.notChecked(RISK, resource, other.obstacle());
+        } else {
+            risks.withdraw(RISK, resource);
         }
     }
 
-    /** An interrupt that is pending does not skip the check, because a lock can be taken in spite of it. */
-    private Sighting claimSigns() {
-        boolean interrupted = Thread.interrupted();
+    private Sighting claimSigns() throws InterruptedException {
         try {
             GroupId own = new CoordinatorCalls(port).queryGroupId();
             Sighting other = signs.claim(connectedSign, own);
             return other.equals(Sighting.NONE) ? signs.claim(lockingSign, own) : other;
         } catch (SQLException | GroupUnreachableException failed) {
             return new Sighting(false, JdbcPasswords.masked(String.valueOf(failed.getMessage())));
-        } catch (InterruptedException meanwhile) {
-            interrupted = true;
-            return new Sighting(false, "the thread was interrupted");
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.agent;
 
 import io.nemcon.agent.Position.ServerQuestion;
+import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.client.AgentPort;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
@@ -120,6 +121,12 @@ public final class ParticipantAgent implements AutoCloseable {
         foreignBranches.registerAgent(resource.name(), agent::wakeForEvidenceLookup);
         port.recovers(resource.name(), true);
         agent.start();
+    }
+
+    /** For Nemcon's outbox. Returns null unless the resource is a registered database. */
+    public @Nullable OtherLedgers otherLedgers(ResourceName resource) {
+        ResourceAgent agent = agents.get(resource);
+        return agent == null ? null : agent.otherLedgers();
     }
 
     /** Sets what {@link #retire} runs for a registered resource. It has to close the resource's data source. */

@@ -1,5 +1,7 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.OtherLedgers;
+import io.nemcon.agent.internal.SoleGroupCheck;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.CommandCodec;
@@ -35,6 +37,7 @@ final class RedoShippingWorker implements AutoCloseable {
     private final CoordinatorCalls coordinator;
     private final String threadName;
     private final Shipping shipping;
+    private final SoleGroupCheck soleGroup;
     private final BooleanSupplier agentActive;
     private final RepeatedFailureLogger failureLogger;
     private final AgentHealthTracker health;
@@ -48,12 +51,14 @@ final class RedoShippingWorker implements AutoCloseable {
             AgentPort port,
             String resource,
             Shipping shipping,
+            SoleGroupCheck soleGroup,
             BooleanSupplier agentActive,
             AgentHealthTracker health) {
         this.host = port.host();
         this.coordinator = new CoordinatorCalls(port);
         this.threadName = "nemcon-redo-" + resource;
         this.shipping = shipping;
+        this.soleGroup = soleGroup;
         this.agentActive = agentActive;
         this.health = health;
         this.failureLogger =
@@ -62,11 +67,17 @@ final class RedoShippingWorker implements AutoCloseable {
 
     /** Returns null if nothing is to be copied out of this resource. */
     static @Nullable RedoShippingWorker of(
-            AgentPort port, RecoverableResource resource, BooleanSupplier agentActive, AgentHealthTracker health) {
+            AgentPort port,
+            RecoverableResource resource,
+            @Nullable OtherLedgers otherLedgers,
+            BooleanSupplier agentActive,
+            AgentHealthTracker health) {
         Shipping shipping = resource.shipping();
-        return shipping == null
-                ? null
-                : new RedoShippingWorker(port, resource.name().value(), shipping, agentActive, health);
+        if (shipping == null) {
+            return null;
+        }
+        SoleGroupCheck soleGroup = SoleGroupCheck.ofRedoLog(port, resource.name(), otherLedgers);
+        return new RedoShippingWorker(port, resource.name().value(), shipping, soleGroup, agentActive, health);
     }
 
     void start() {
@@ -92,6 +103,7 @@ final class RedoShippingWorker implements AutoCloseable {
             return STANDBY_POLL_INTERVAL_NANOS;
         }
         try {
+            soleGroup.require();
             Shipping.Copied copied = copyNextBatch();
             reportFinishedBranches(copied.finished());
             failureLogger.onSuccess();

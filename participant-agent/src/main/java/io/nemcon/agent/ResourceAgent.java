@@ -233,7 +233,8 @@ final class ResourceAgent implements AutoCloseable {
         this.failureLogger = new RepeatedFailureLogger(host, LOG, "recovery of resource " + resource.name());
         this.health = new AgentHealthTracker(resource.name(), thresholds, host::nanoTime);
         this.healthReporter = new ResourceReporter(port);
-        this.redoShipping = RedoShippingWorker.of(port, resource, () -> active, health);
+        this.otherLedgers = resource instanceof OtherLedgers.Owner database ? database.otherLedgers() : null;
+        this.redoShipping = RedoShippingWorker.of(port, resource, otherLedgers, () -> active, health);
         this.lastPurgeNanos = host.nanoTime() - PURGE_INTERVAL_NANOS;
         this.noPurgeBeforeNanos = host.nanoTime();
         this.lastPreparedCountNanos = host.nanoTime() - PREPARED_COUNT_INTERVAL_NANOS;
@@ -242,7 +243,6 @@ final class ResourceAgent implements AutoCloseable {
         this.evidenceLookup = new EvidenceLookup(host, resource, foreignBranches);
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
-        this.otherLedgers = resource instanceof OtherLedgers.Owner database ? database.otherLedgers() : null;
         this.otherLedgerCheck = otherLedgers != null && OtherLedgerCheck.appliesTo(port)
                 ? new OtherLedgerCheck(port, resource.name(), otherLedgers)
                 : null;
@@ -275,6 +275,11 @@ final class ResourceAgent implements AutoCloseable {
         if (commitCounter != null) {
             commitCounter.start();
         }
+    }
+
+    @Nullable
+    OtherLedgers otherLedgers() {
+        return otherLedgers;
     }
 
     CounterRow counterRow() {

@@ -1,5 +1,5 @@
 /** Parts of the agent for Nemcon's other modules, not for applications. */
-// May import: core.
+// May import: core, node, client.
 @NullMarked
 package io.nemcon.agent.internal;
 

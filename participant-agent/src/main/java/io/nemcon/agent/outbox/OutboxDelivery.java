@@ -1,8 +1,12 @@
 package io.nemcon.agent.outbox;
 
+import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.internal.SoleGroupCheck;
 import io.nemcon.agent.outbox.WaitingMessages.Selection;
+import io.nemcon.client.AgentPort;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.outbox.internal.OutboxTable;
+import io.nemcon.client.outbox.internal.OwnerTag;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.text.Durations;
@@ -73,7 +77,9 @@ public final class OutboxDelivery implements AutoCloseable {
     private final TargetCalls targetCalls;
     private final Host.Workforce threads;
     private final OrderedBatchSender sender;
-    private final Ownership ownership;
+    private final OwnedRows owned;
+    private final OtherDeliveries otherDeliveries;
+    private final SoleGroupCheck soleGroup;
     private final DeliveryElection election;
     private final OutboxReporter reporter;
     private volatile boolean closed;
@@ -112,12 +118,17 @@ public final class OutboxDelivery implements AutoCloseable {
         this.targetCalls = new TargetCalls(host, target, settings.threads());
         this.threads = host.workforce("nemcon-outbox-" + resource + "-target", THREADS_MAX, 0);
         this.sender = new OrderedBatchSender(host, threads, targetCalls, settings.threads());
-        this.ownership = new Ownership(host, nemcon.locks(), this.resource, settings);
-        String owner = settings.ownerOr(this.resource);
-        nemcon.agentPort().assignOutbox(resource, database, owner);
-        this.election =
-                new DeliveryElection(host, nemcon.locks().election(Ownership.election(this.resource, owner)), "");
-        this.reporter = new OutboxReporter(nemcon.agentPort(), resource);
+        AgentPort port = nemcon.agentPort();
+        String owner = settings.ownerOr(
+                port.isStandalone() ? this.resource : OwnerTag.defaultName(port.clientName(), this.resource));
+        port.assignOutbox(resource, database, owner);
+        this.owned = new OwnedRows(owner, settings.otherOwnerNames(), settings.adopts());
+        this.otherDeliveries = new OtherDeliveries(host, nemcon.locks(), this.resource, owner);
+        ParticipantAgent agent = ParticipantAgent.of(nemcon);
+        this.soleGroup = SoleGroupCheck.ofOutbox(port, resource, owner, () -> agent.otherLedgers(resource));
+        this.election = new DeliveryElection(
+                host, nemcon.locks().election(OtherDeliveries.election(this.resource, owner)), owner);
+        this.reporter = new OutboxReporter(port, resource);
         this.health = new OutboxHealth(this.resource, false, 0, 0, 0, 0, "");
         this.lastWarningNanos = host.nanoTime() - WARNING_INTERVAL_NANOS;
         this.worker = host.start("nemcon-outbox-" + resource, this::run);
@@ -126,7 +137,8 @@ public final class OutboxDelivery implements AutoCloseable {
     /**
      * Starts the delivery in the background. The database and the receiver may be unreachable at this moment.
      *
-     * @param resource the database's resource name in the coordinator group, which is also the owner of the messages
+     * @param resource the database's resource name in the coordinator group. With the client's name it makes the
+     *     default owner of the messages
      * @param database supplies connections outside of transactions. Its user must be able to read, update and delete
      *     rows of the outbox table
      * @param target receives the messages, and is closed with the delivery
@@ -165,6 +177,7 @@ public final class OutboxDelivery implements AutoCloseable {
             targetCalls.interruptAll();
             threads.close();
             election.resign();
+            soleGroup.close();
             target.close();
         }
     }
@@ -194,6 +207,11 @@ public final class OutboxDelivery implements AutoCloseable {
                 becomeStandby();
                 return 0;
             }
+            if (otherDeliveries.doesEarlierReleaseDeliver()) {
+                becomeStandby();
+                return RETRY_DELAY_NANOS;
+            }
+            soleGroup.require();
             OutboxTable outbox = table == null ? findTable() : table;
             if (outbox == null) {
                 return MISSING_TABLE_POLL_INTERVAL_NANOS;
@@ -289,7 +307,7 @@ public final class OutboxDelivery implements AutoCloseable {
         }
         long pollStartNanos = host.nanoTime();
         List<WaitingMessage> batch =
-                messages.readBatch(outbox, ownership.rows(), mayHaveUndecidedRows, selection, databaseNowMs());
+                messages.readBatch(outbox, owned, mayHaveUndecidedRows, selection, databaseNowMs());
         lastPollNanos = batch.isEmpty() ? host.nanoTime() - pollStartNanos : 0;
         if (batch.isEmpty()) {
             return;
@@ -300,11 +318,7 @@ public final class OutboxDelivery implements AutoCloseable {
             return;
         }
         long untilNanos = host.nanoTime() + BATCH_DURATION_MAX_NANOS;
-        sender.send(
-                batch.stream()
-                        .map(one -> ownership.mayDeliver(one.owner()) ? one : one.heldBack())
-                        .toList(),
-                () -> closed || election.isLeadershipLost() || host.nanoTime() - untilNanos > 0);
+        sender.send(batch, () -> closed || election.isLeadershipLost() || host.nanoTime() - untilNanos > 0);
         storeDeliveryResults(outbox);
     }
 
@@ -332,7 +346,7 @@ public final class OutboxDelivery implements AutoCloseable {
         deliveredAwaitingRemoval.clear();
     }
 
-    private void refreshHealthIfDue(OutboxTable outbox) throws SQLException {
+    private void refreshHealthIfDue(OutboxTable outbox) throws SQLException, InterruptedException {
         long nowNanos = host.nanoTime();
         if (health.active() && nowNanos - lastHealthRefreshNanos < HEALTH_REFRESH_INTERVAL_NANOS) {
             return;
@@ -340,15 +354,13 @@ public final class OutboxDelivery implements AutoCloseable {
         lastHealthRefreshNanos = nowNanos;
         mayHaveUndecidedRows = messages.mayHaveUndecidedRows(outbox);
         readDatabaseClock(outbox);
-        ownership.refreshAdopted();
-        OwnedRows owned = ownership.rows();
         WaitingMessages.Count count = messages.count(outbox, owned, databaseNowMs());
         // Ages count from the senders' clocks, or from the database's for scheduled messages. Either may be ahead.
         long nowMs = Math.min(host.currentTimeMillis(), databaseNowMs());
         long oldestMs = count.waiting() == 0 ? 0 : Math.max(0, nowMs - count.oldestWrittenAtMs());
         String fault = describeFault(outbox, count, oldestMs);
         if (fault.isEmpty()) {
-            fault = ownership.describeFault(messages.countOthers(outbox, owned, databaseNowMs()), nowMs);
+            fault = otherDeliveries.describeStranded(messages.countOthers(outbox, owned, databaseNowMs()), nowMs);
         }
         health = new OutboxHealth(resource, true, count.waiting(), oldestMs, count.failing(), deliveredCount, fault);
         if (!health.isHealthy()) {

@@ -54,13 +54,13 @@ public final class OutboxSettings {
 
     /**
      * Sets whose messages are delivered. This client's messages to the database get that owner once the delivery has
-     * started. Default: the resource name.
+     * started. Default: {@code APPLICATION@RESOURCE}, and in a standalone agent the resource name.
      */
     public OutboxSettings owner(String name) {
         return new OutboxSettings(concurrency, OwnerTag.requireName(name), otherOwners, adopt);
     }
 
-    /** Sets further owners whose messages are delivered, such as the application's former name. Default: none. */
+    /** Sets further owners whose messages are delivered, such as that of the application's former name. Default: none. */
     public OutboxSettings otherOwners(Collection<String> names) {
         if (names.size() > OTHER_OWNERS_MAX) {
             throw new IllegalArgumentException("an outbox can have at most " + OTHER_OWNERS_MAX
@@ -70,9 +70,7 @@ public final class OutboxSettings {
                 concurrency, owner, names.stream().map(OwnerTag::requireName).toList(), adopt);
     }
 
-    /**
-     * Sets whether messages without an owner are delivered, and those of senders that have no delivery. Default: true.
-     */
+    /** Sets whether messages without an owner are delivered. Default: true. */
     public OutboxSettings adopt(boolean unclaimed) {
         return new OutboxSettings(concurrency, owner, otherOwners, unclaimed);
     }
@@ -81,8 +79,8 @@ public final class OutboxSettings {
         return concurrency;
     }
 
-    String ownerOr(String resource) {
-        return owner == null ? resource : owner;
+    String ownerOr(String byDefault) {
+        return owner == null ? byDefault : owner;
     }
 
     List<String> otherOwnerNames() {

@@ -1,6 +1,5 @@
 package io.nemcon.agent.outbox;
 
-import io.nemcon.client.outbox.internal.OwnerTag;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,14 +7,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seq the sequence number, which gives the order of delivery
  * @param failures the number of failed delivery attempts
- * @param deliverable false while its transaction is undecided, which happens only in undo mode, or while it is unknown
- *     whether its owner has a delivery of its own. Later messages with its topic and key then wait
+ * @param deliverable false while its transaction is undecided, which happens only in undo mode. Later messages with its
+ *     topic and key then wait
  */
-record WaitingMessage(long seq, OutboxMessage message, OwnerTag owner, int failures, boolean deliverable) {
-
-    WaitingMessage heldBack() {
-        return new WaitingMessage(seq, message, owner, failures, false);
-    }
+record WaitingMessage(long seq, OutboxMessage message, int failures, boolean deliverable) {
 
     /** A topic and a key. Messages that share both are delivered in order. */
     record OrderingKey(String topic, String key) {}

@@ -163,11 +163,7 @@ final class WaitingMessages {
                 HeaderText.parse(row.getString(5)),
                 Instant.ofEpochMilli(MessageId.sentAtMs(row.getString(2), row.getLong(7))));
         return new WaitingMessage(
-                row.getLong(1),
-                message,
-                OwnerTag.parse(row.getString(5)),
-                row.getInt(8),
-                !mayHaveUndecidedRows || row.getObject(9) != null);
+                row.getLong(1), message, row.getInt(8), !mayHaveUndecidedRows || row.getObject(9) != null);
     }
 
     /** Removes delivered messages. */

@@ -91,7 +91,7 @@ public interface AgentPort {
     /**
      * Like {@link #assignOutbox}, for all other databases of this client.
      *
-     * @param owner null for each database's resource name
+     * @param owner null for each database's default owner
      */
     default void assignOutboxes(@Nullable String owner) {}
 

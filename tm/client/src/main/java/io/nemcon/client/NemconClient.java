@@ -98,7 +98,7 @@ final class NemconClient implements Nemcon {
         userTransaction.deferUnlocksUntilCompletion(holds);
         this.registry = manager.synchronizationRegistry();
         this.enlister = manager.enlister();
-        this.outboxes = new Outboxes(host, enlister);
+        this.outboxes = new Outboxes(host, config.name(), enlister);
         this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners(), risks);
         this.services = new GroupRegistry(host, config.name(), channel, sessions, config.requestTimeout());
         this.incidents = new LedgerIncidents(host, channel, agentPort.isEmbedded(), config.requestTimeout());

@@ -22,8 +22,6 @@ public interface RecoveryRegistrar {
         return false;
     }
 
-    default void requireOnlyLedger(RecoverableResource resource) {}
-
     /** See {@link ParticipantAgent#onRetire}. */
     default void onRetire(ResourceName name, Runnable closeAction) {}
 

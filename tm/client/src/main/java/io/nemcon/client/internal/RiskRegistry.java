@@ -27,6 +27,9 @@ public final class RiskRegistry implements Risks {
     /** Limit of listed subjects of one kind and status. Further ones are still refused, but neither listed nor logged. */
     static final int SUBJECTS_MAX = 50;
 
+    private static final Set<RiskKind> WAITING_FOR_OTHER_LEDGER =
+            Set.of(RiskKind.SHARED_EMBEDDED_LEDGER, RiskKind.SEVERAL_GROUPS);
+
     private record Key(RiskKind kind, String subject) {}
 
     private final RiskPolicy policy;
@@ -193,13 +196,14 @@ public final class RiskRegistry implements Risks {
     }
 
     /**
-     * Stops a start during which risks were only {@linkplain #report reported}, so that all of them are logged.
+     * Stops a start during which risks were only {@linkplain #report reported}, so that all of them are logged. A job
+     * that waits for another ledger stops no start, because in a rolling deployment that one ends only afterwards.
      *
      * @throws RiskRefusedException for the first one that is refused
      */
     public void requireNoneRefused() {
         for (Risk risk : list()) {
-            if (risk.status() == Status.REFUSED) {
+            if (risk.status() == Status.REFUSED && !WAITING_FOR_OTHER_LEDGER.contains(risk.kind())) {
                 throw new RiskRefusedException(risk);
             }
         }

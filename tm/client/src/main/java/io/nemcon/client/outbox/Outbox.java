@@ -77,9 +77,10 @@ public interface Outbox {
 
     /**
      * Returns an outbox whose messages are delivered only by the deliveries of this owner. By default the owner is that
-     * of this client's {@code OutboxDelivery} for the database, or else the resource name of the data source.
+     * of this client's {@code OutboxDelivery} for the database, or else {@code APPLICATION@RESOURCE}: the names of
+     * the client and of the data source.
      *
-     * @param name 1 to 64 of the characters {@code a-z A-Z 0-9 . _ -}
+     * @param name 1 to 64 of the characters {@code a-z A-Z 0-9 . _ -}, or two such names with {@code @} between them
      * @throws IllegalArgumentException if the name is not valid
      */
     default Outbox owner(String name) {

@@ -156,9 +156,14 @@ public enum RiskKind {
 
     /** {@code shared-embedded-ledger} */
     SHARED_EMBEDDED_LEDGER(
-            "Several embedded ledgers use one database, so that their locks do not exclude each other and none "
-                    + "can finish another's transactions after a crash.",
+            "Several instances of an application are connected to one database, each with an embedded ledger, so that"
+                    + " their locks and elections do not exclude each other.",
             "Connect all instances to one group with `nemcon.group`."),
+    /** {@code several-groups} */
+    SEVERAL_GROUPS(
+            "Two groups or embedded ledgers deliver the same outbox messages, which then arrive twice, or keep the redo"
+                    + " log of one database, so that each log has gaps.",
+            "Leave that job to one group."),
     /** {@code in-memory-ledger} */
     IN_MEMORY_LEDGER(
             "The ledger is in memory, so that a crash during a commit leaves prepared branches whose outcome "

@@ -42,6 +42,18 @@ class RiskRegistryTest {
     }
 
     @Test
+    void aDeliveryThatWaitsForAnotherLedgerStopsNoStart() {
+        RiskRegistry risks = refusing();
+        for (String id : List.of("shared-embedded-ledger", "several-groups")) {
+            assertThat(risks.report(RiskKind.withId(id).orElseThrow(), "orders", "another one delivers")
+                            .status())
+                    .isEqualTo(Status.REFUSED);
+        }
+
+        assertThatCode(risks::requireNoneRefused).doesNotThrowAnyException();
+    }
+
+    @Test
     void aRiskIsListedOnceAndRefusedEachTime() {
         RiskRegistry risks = refusing();
         AtomicInteger changes = new AtomicInteger();

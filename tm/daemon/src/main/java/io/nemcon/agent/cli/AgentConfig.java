@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -241,7 +242,10 @@ public record AgentConfig(
                         .ifPresent(of -> properties.put(OURS + of.field(), read.text(of, "")));
             }
             for (String field : ResourceKey.OF_ADAPTER) {
-                String value = read.text(new ResourceKey(name, field), "");
+                ResourceKey key = new ResourceKey(name, field);
+                String value = field.equals(ResourceKey.REDO_FOLDER)
+                        ? Objects.toString(read.folder(key), "")
+                        : read.text(key, "");
                 if (!value.isEmpty()) {
                     properties.put(OURS + field, value);
                 }

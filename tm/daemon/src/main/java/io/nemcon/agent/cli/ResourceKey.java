@@ -29,6 +29,7 @@ record ResourceKey(String resource, String field) implements Setting {
     static final String OUTBOX = "outbox";
 
     static final String OUTBOX_CONCURRENCY = "outbox.concurrency";
+    static final String REDO_FOLDER = "redo.folder";
     static final String OUTBOX_OWNER = "outbox.owner";
     static final String OUTBOX_OTHER_OWNERS = "outbox.otherOwners";
     static final String OUTBOX_ADOPT = "outbox.adopt";
@@ -41,7 +42,7 @@ record ResourceKey(String resource, String field) implements Setting {
             CLASS,
             WITNESS_SCHEMA,
             MODE,
-            "redo.folder",
+            REDO_FOLDER,
             "redo.keep",
             "redo.keepInDatabase",
             "redo.sizeMax",
@@ -92,7 +93,7 @@ record ResourceKey(String resource, String field) implements Setting {
             case WITNESS_SCHEMA ->
                 "schema of the table nemcon_witness for MariaDB, MySQL and XA data sources (default: the connection's)";
             case MODE -> "two-phase (default), local or undo; selects the checks, as all modes are recovered";
-            case "redo.folder" -> "folder for a redo log, not on the database's disks (default: no redo log)";
+            case REDO_FOLDER -> "folder for a redo log, not on the database's disks (default: no redo log)";
             case "redo.keep" -> "how long a redo file is kept after its last write (default: 7d)";
             case "redo.keepInDatabase" -> "how long the changes also stay in the database (default: 24h)";
             case "redo.sizeMax" ->
@@ -101,8 +102,7 @@ record ResourceKey(String resource, String field) implements Setting {
             case OUTBOX_CONCURRENCY -> "threads that call the outbox target at once, 1 to 128 (default: 1)";
             case OUTBOX_OWNER -> "owner whose messages are delivered (default: " + resource + ")";
             case OUTBOX_OTHER_OWNERS -> "further owners whose messages are delivered, separated by commas";
-            case OUTBOX_ADOPT ->
-                "whether messages without an owner, or of senders without a delivery, are delivered too (default: true)";
+            case OUTBOX_ADOPT -> "whether messages without an owner are delivered too (default: true)";
             default ->
                 field.startsWith(OUTBOX_PROPERTY)
                         ? "a setting of the outbox target, such as bootstrap.servers"

@@ -13,6 +13,7 @@ import io.nemcon.wire.config.ConfigException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -226,6 +227,24 @@ class AgentConfigTest {
                         List.of())
                 .resources()
                 .get(0);
+    }
+
+    @Test
+    void aRelativeRedoFolderStartsAtTheFolderOfTheFile() throws Exception {
+        assertThat(orders("resource.orders.redo.folder=redo").properties())
+                .containsEntry("nemcon.redo.folder", folder.resolve("redo").toString());
+    }
+
+    @Test
+    void aRedoFolderThatHasFilesOnlyInTheWorkingFolderStaysThereWithAWarning() throws Exception {
+        Path file = file(
+                "group.nodes=tm1:7650", "resource.orders.url=jdbc:h2:mem:orders", "resource.orders.redo.folder=target");
+        List<String> warnings = new ArrayList<>();
+
+        AgentConfig config = AgentConfig.read(file, Map.of(), List.of(), warnings::add);
+
+        assertThat(config.resources().get(0).properties()).containsEntry("nemcon.redo.folder", "target");
+        assertThat(warnings).singleElement().asString().contains("redo.folder", "relative to the working folder");
     }
 
     @Test

@@ -68,6 +68,7 @@ final class InnoDbLedgerLocks implements LedgerLocks {
         String holder = "IFNULL(IS_USED_LOCK(" + locks.ledger() + "), 0)";
         String query = "SELECT IS_USED_LOCK(" + locks.first() + ") <> " + holder + " OR IS_USED_LOCK(" + locks.second()
                 + ") <> " + holder;
-        return "1".equals(Queries.text(connection, query)) && "1".equals(Queries.text(connection, query));
+        boolean atFirst = "1".equals(Queries.text(connection, query));
+        return atFirst && "1".equals(Queries.text(connection, query));
     }
 }

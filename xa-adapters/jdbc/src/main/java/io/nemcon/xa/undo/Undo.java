@@ -1,6 +1,7 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.xa.redo.internal.CaptureStatus;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
@@ -144,7 +145,7 @@ public final class Undo {
 
     /**
      * Records changes only for the redo log, in a database that uses two-phase commit. The triggers then block no other
-     * writers.
+     * writers. An installation that changes something takes five seconds more, until running applications have found it.
      */
     public Undo forRedoAlone() {
         return new Undo(opener, connectionBorrowed, Capture.REDO, roles, stepListener);
@@ -168,14 +169,14 @@ public final class Undo {
             throw new IllegalArgumentException(
                     "install() needs at least one table name; use installAll() for all" + " tables");
         }
-        return withConnection(
-                (schema, connection) -> run(connection, schema.install(connection, installOptions(List.of(tables)))));
+        return withConnection((schema, connection) ->
+                install(connection, schema.install(connection, installOptions(List.of(tables)))));
     }
 
     /** Like {@link #install}, for all tables of the database, or of the connection's schema if there are several. */
     public List<String> installAll() throws SQLException {
         return withConnection(
-                (schema, connection) -> run(connection, schema.install(connection, installOptions(List.of()))));
+                (schema, connection) -> install(connection, schema.install(connection, installOptions(List.of()))));
     }
 
     /**
@@ -185,7 +186,7 @@ public final class Undo {
     public List<String> installBase() throws SQLException {
         return withConnection((schema, connection) -> {
             List<String> captured = capturedTableNames(schema, connection);
-            return run(connection, schema.install(connection, new Choice(captured, capture, roles, false)));
+            return install(connection, schema.install(connection, new Choice(captured, capture, roles, false)));
         });
     }
 
@@ -203,7 +204,7 @@ public final class Undo {
      * nothing if nothing is installed.
      */
     public List<String> update() throws SQLException {
-        return withConnection((schema, connection) -> run(connection, buildUpdateScript(schema, connection)));
+        return withConnection((schema, connection) -> install(connection, buildUpdateScript(schema, connection)));
     }
 
     /** Returns the script that {@link #install} would run; for all tables if none is named. */
@@ -274,6 +275,14 @@ public final class Undo {
                 connection.close();
             }
         }
+    }
+
+    private List<String> install(Connection connection, Script script) throws SQLException {
+        List<String> notes = run(connection, script);
+        if (capture == Capture.REDO && !script.steps().isEmpty()) {
+            CaptureStatus.awaitNewAnswers();
+        }
+        return notes;
     }
 
     /**

@@ -27,9 +27,7 @@ class WaitingMessagesTest {
 
     private List<String> read(Selection wanted, long nowMs) throws SQLException {
         return new WaitingMessages(database)
-                        .readBatch(
-                                OutboxTable.H2, new OwnedRows(Set.of("orders"), true, Set.of()), false, wanted, nowMs)
-                        .stream()
+                .readBatch(OutboxTable.H2, new OwnedRows("orders", Set.of(), true), false, wanted, nowMs).stream()
                         .map(one -> one.message().text())
                         .toList();
     }

@@ -339,6 +339,32 @@ abstract class OutboxConformance {
         assertThat(texts()).containsExactly("a1", "b1");
     }
 
+    @Test
+    void applicationsWithOneResourceNameDeliverOnlyTheirOwnMessages() throws Exception {
+        List<String> paid = new CopyOnWriteArrayList<>();
+        try (Nemcon payroll = Nemcon.open(NemconConfig.inMemory().name("payroll"));
+                NemconDataSource sameName = configured(
+                                NemconDataSource.builder(payroll, "orders").url(url))
+                        .build()) {
+            deliver();
+            payroll.outbox(sameName).alsoWithoutTransaction().send("orders", "a", "before its delivery");
+            committed("a1");
+            awaitTexts("a1");
+
+            try (OutboxDelivery ofPayroll =
+                    OutboxDelivery.start(payroll, "orders", sameName, message -> paid.add(message.text()))) {
+                payroll.outbox(sameName).alsoWithoutTransaction().send("orders", "a", "salary");
+                committed("a2");
+                awaitTexts("a2");
+                await().atMost(SOON)
+                        .until(() -> paid.size() >= 2 && ofPayroll.health().active());
+            }
+        }
+
+        assertThat(paid).containsExactly("before its delivery", "salary");
+        assertThat(texts()).containsExactly("a1", "a2");
+    }
+
     /** Writes a row with the statement of releases that knew no owners. */
     private void sendAsEarlierRelease(String key, String text) throws SQLException {
         try (Connection connection = orders.getConnection();
@@ -359,28 +385,31 @@ abstract class OutboxConformance {
         sendAsEarlierRelease("a", "a2");
         committed("a3");
         sendAsEarlierRelease("a", "a4");
+        outbox.alsoWithoutTransaction().owner("orders").send("orders", "a", "a5"); // names no application
         delivery = OutboxDelivery.start(
                 nemcon,
                 "orders",
                 orders,
                 this::receive,
                 OutboxSettings.defaults().otherOwners(List.of("shop")));
-        awaitTexts("a4");
+        awaitTexts("a5");
 
-        assertThat(texts()).containsExactly("a1", "a2", "a3", "a4");
+        assertThat(texts()).containsExactly("a1", "a2", "a3", "a4", "a5");
         assertThat(received.get(0).headers()).isEmpty();
+        assertThat(received.get(2).headers()).isEmpty();
         assertThat(received.get(1).headers()).isEqualTo(Map.of("owner:billing", "", "type", "old"));
     }
 
     @Test
     void messagesOfAnOwnerWithoutADeliveryAreReportedAndNotDelivered() throws Exception {
-        outbox.alsoWithoutTransaction().owner("shop").send("orders", "a", "left behind");
+        outbox.alsoWithoutTransaction().owner("shop@orders").send("orders", "a", "left behind");
         update("UPDATE " + table() + " SET written_at = written_at - 3600000");
         committed("a1");
         deliver();
 
         await().atMost(SOON).until(() -> !delivery.health().isHealthy());
-        assertThat(delivery.health().fault()).contains("1 message of the owner shop", "move --from shop --to OWNER");
+        assertThat(delivery.health().fault())
+                .contains("1 message of the owner shop@orders", "move --from shop@orders --to OWNER");
         assertThat(delivery.health().waiting()).isZero();
         assertThat(texts()).containsExactly("a1");
     }

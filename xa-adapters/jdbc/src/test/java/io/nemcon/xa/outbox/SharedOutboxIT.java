@@ -10,7 +10,9 @@ import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.lock.Election.Leadership;
 import io.nemcon.client.outbox.Outbox;
+import io.nemcon.client.outbox.internal.OwnerTag;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -69,10 +72,6 @@ class SharedOutboxIT {
         return delivery;
     }
 
-    private OutboxDelivery deliver(String resource) {
-        return deliver(resource, resource, OutboxSettings.defaults());
-    }
-
     private void awaitReceived(String... texts) {
         await().atMost(SOON).untilAsserted(() -> assertThat(received).containsExactly(texts));
     }
@@ -82,31 +81,57 @@ class SharedOutboxIT {
     }
 
     @Test
-    void aDeliveryOfAnotherNameAdoptsTheMessagesAndNothingOvertakesThem() throws Exception {
+    void theMessagesOfAnotherApplicationWaitAndAreReportedUntilTheyAreHandedOver() throws Exception {
         ofShop.send("mails", "a", "first");
+        makeMessagesOld();
         withoutOwner.send("mails", "a", "second");
-        deliver("mailer");
+        OutboxDelivery other = deliver("other", "shop", OutboxSettings.defaults());
 
-        awaitReceived("mailer: first", "mailer: second");
+        await().atMost(SOON).until(() -> other.health().fault().contains("1 message of the owner sender@shop"));
+        awaitReceived("other: second");
+
+        other.close();
+        deliver("heir", "shop", OutboxSettings.defaults().otherOwners(List.of("sender@shop")));
+        awaitReceived("other: second", "heir: first");
     }
 
     @Test
-    void theMessagesWaitForTheirOwnDeliveryWhileThatIsDown() throws Exception {
-        OutboxDelivery stuck = OutboxDelivery.start(deliverer, "shop", mock(DataSource.class), message -> {});
-        deliveries.add(stuck);
-        await().atMost(SOON)
-                .until(() -> deliverer.locks().election("outbox/shop").leader().get() != null);
+    void theResourceAsAnOwnerIncludesOnlySendersWithoutADelivery() throws Exception {
+        ofShop.owner("payroll@shop").send("mails", "a", "salary");
         ofShop.send("mails", "a", "first");
-        ofShop.owner("billing").send("mails", "a", "invoice");
-        makeMessagesOld();
-        OutboxDelivery billing = deliver("billing");
-        awaitReceived("billing: invoice");
 
-        stuck.close();
-        await().atMost(SOON).until(() -> billing.health().fault().contains("1 message of the owner shop"));
+        deliver("mailer", "mailer", OutboxSettings.defaults().otherOwners(List.of("shop")));
 
-        deliver("shop");
-        awaitReceived("billing: invoice", "shop: first");
+        awaitReceived("mailer: first");
+    }
+
+    @Test
+    void aDeliveryStandsByWhileOneOfAnEarlierReleaseIsElected() throws Exception {
+        Leadership earlier = deliverer.locks().election("outbox/shop").stand("").get();
+        ofShop.owner("shop").send("mails", "a", "of the earlier release");
+        ofShop.owner("deliverer@shop").send("mails", "a", "of this release");
+        deliver("shop", "shop", OutboxSettings.defaults());
+        await().atMost(SOON)
+                .until(() -> deliverer
+                                .locks()
+                                .election("outbox/shop/deliverer@shop")
+                                .leader()
+                                .get()
+                        != null);
+        await().during(Duration.ofSeconds(1)).atMost(SOON).until(received::isEmpty);
+
+        earlier.close();
+
+        awaitReceived("shop: of the earlier release", "shop: of this release");
+    }
+
+    @Test
+    void applicationsWhoseNamesHaveToBeAlteredGetDifferentOwners() {
+        List<String> owners = Stream.of("web shop", "web/shop", "web-shop", "x".repeat(127) + 1, "x".repeat(127) + 2)
+                .map(application -> OwnerTag.requireName(OwnerTag.defaultName(application, "orders")))
+                .toList();
+
+        assertThat(owners).doesNotHaveDuplicates().contains("web-shop@orders");
     }
 
     @Test
@@ -114,8 +139,8 @@ class SharedOutboxIT {
         withoutOwner.send("mails", "a", "old");
         makeMessagesOld();
         ofShop.send("mails", "a", "new");
-        OutboxDelivery delivery =
-                deliver("shop", "shop", OutboxSettings.defaults().adopt(false));
+        OutboxDelivery delivery = deliver(
+                "shop", "shop", OutboxSettings.defaults().owner("sender@shop").adopt(false));
 
         await().atMost(SOON).until(() -> delivery.health().fault().contains("move --unowned --to OWNER"));
         assertThat(received).containsExactly("shop: new");
@@ -138,7 +163,7 @@ class SharedOutboxIT {
         when(wrapper.getConnection()).thenAnswer(call -> shop.getConnection());
         sender.outbox(wrapper).alsoWithoutTransaction().send("mails", "a", "first");
 
-        deliver("shop", "shop", OutboxSettings.defaults().adopt(false));
+        deliver("shop", "shop", OutboxSettings.defaults().owner("sender@shop").adopt(false));
         awaitReceived("shop: first");
     }
 

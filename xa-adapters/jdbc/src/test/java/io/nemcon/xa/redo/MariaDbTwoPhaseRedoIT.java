@@ -42,7 +42,7 @@ class MariaDbTwoPhaseRedoIT extends MariaDbRedoAfterRestoreIT {
     }
 
     @Test
-    void runningApplicationBeginsToCaptureWithinSeconds() throws Exception {
+    void runningApplicationCapturesOnceTheInstallationHasReturned() throws Exception {
         assertCapturesAfterLateInstallation();
     }
 

@@ -34,7 +34,7 @@ class PostgresTwoPhaseRedoIT extends PostgresRedoAfterRestoreIT {
     }
 
     @Test
-    void runningApplicationBeginsToCaptureWithinSeconds() throws Exception {
+    void runningApplicationCapturesOnceTheInstallationHasReturned() throws Exception {
         assertCapturesAfterLateInstallation();
     }
 

@@ -2,7 +2,6 @@ package io.nemcon.xa.redo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.nemcon.agent.Shipping;
 import io.nemcon.client.branch.Branch;
@@ -19,6 +18,7 @@ import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
+import io.nemcon.xa.undo.Undo;
 import io.nemcon.xa.undo.install.UndoSchema;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,14 +115,11 @@ abstract class RedoAfterRestoreConformance extends TestBank {
         NemconDataSource running = open(builder("orders").maximumPoolSize(1));
         commitStatements(running, List.of(WITHDRAW_TEN));
 
-        installCaptureTriggers();
+        Undo.in(url(), null, null).forRedoAlone().installAll();
+        BranchId first = commitStatements(running, List.of("update account set balance = balance + 1 where id = 1"));
         startShipping();
 
-        await().atMost(Duration.ofSeconds(30)).pollInSameThread().untilAsserted(() -> {
-            BranchId branch =
-                    commitStatements(running, List.of("update account set balance = balance + 1 where id = 1"));
-            assertThat(shipToRedoLog()).contains(branch);
-        });
+        assertThat(shipToRedoLog()).contains(first);
     }
 
     private void startShipping() {

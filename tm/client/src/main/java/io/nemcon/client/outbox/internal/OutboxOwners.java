@@ -12,18 +12,23 @@ import org.jspecify.annotations.Nullable;
 /** Determines who owns the messages that one client sends. Thread-safe. */
 public final class OutboxOwners {
 
+    private final String application;
     private final Map<ResourceName, OwnerTag> byResource = new ConcurrentHashMap<>();
 
     /** For data sources that have no resource name, or another one than their delivery. */
     private final Map<DataSource, OwnerTag> byDataSource = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** The owner of all other messages; null if that is their resource. */
+    /** The owner of all other messages; null if they have their default owners. */
     private volatile @Nullable OwnerTag general;
 
     /** Whether the messages of every resource are exclusive, because this client will start a delivery for each. */
     private volatile boolean exclusive;
 
-    /** Reserves the messages of all databases without an owner of their own; with null, for their resource names. */
+    OutboxOwners(String application) {
+        this.application = application;
+    }
+
+    /** Reserves the messages of all databases without an owner of their own; with null, for their default owners. */
     public void assignAll(@Nullable String owner) {
         general = owner == null ? null : new OwnerTag(owner, true);
         exclusive = true;
@@ -46,7 +51,9 @@ public final class OutboxOwners {
         if (assigned != null) {
             return assigned;
         }
-        return resource == null ? OwnerTag.NONE : new OwnerTag(resource.value(), exclusive);
+        return resource == null
+                ? OwnerTag.NONE
+                : new OwnerTag(OwnerTag.defaultName(application, resource.value()), exclusive);
     }
 
     /** Needed for a wrapper that hands out a connection which it has taken earlier. */

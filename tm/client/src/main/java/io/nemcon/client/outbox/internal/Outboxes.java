@@ -24,15 +24,16 @@ public final class Outboxes {
 
     private final Host host;
     private final Enlister enlister;
-    private final OutboxOwners owners = new OutboxOwners();
+    private final OutboxOwners owners;
     private final Map<DataSource, OutboxTable> seen = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Data sources that have proved that they take part in transactions. */
     private final Set<DataSource> participants =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    public Outboxes(Host host, Enlister enlister) {
+    public Outboxes(Host host, String application, Enlister enlister) {
         this.host = host;
+        this.owners = new OutboxOwners(application);
         this.enlister = enlister;
     }
 

@@ -2,6 +2,7 @@ package io.nemcon.torture.beside;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxMessage;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.client.Nemcon;
 import io.nemcon.xa.NemconDataSource;
 import java.io.IOException;
@@ -33,7 +34,9 @@ final class OutboxWork implements ParticipantWork {
         this.secondDatabase =
                 config.secondDatabase().dataSource(nemcon).examine(false).build();
         this.receiver = URI.create(config.participantAddress());
-        this.delivery = OutboxDelivery.start(nemcon, firstDatabase.name().value(), firstDatabase, this::deliver);
+        OutboxSettings settings = OutboxSettings.defaults().owner("order-apps"); // Each process has a name of its own.
+        this.delivery =
+                OutboxDelivery.start(nemcon, firstDatabase.name().value(), firstDatabase, this::deliver, settings);
     }
 
     @Override

@@ -23,6 +23,19 @@ public final class CaptureStatus {
 
     private volatile @Nullable Answer last;
 
+    /** Waits after an installation until no application relies on an answer from before it. */
+    public static void awaitNewAnswers() throws SQLException {
+        try {
+            TimeUnit.NANOSECONDS.sleep(ANSWER_VALID_NANOS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new SQLException(
+                    "the triggers are installed, but the wait for running applications to find them was interrupted",
+                    "57014",
+                    interrupted);
+        }
+    }
+
     /** Whether the capture is installed. Runs the query only if there is no valid answer. */
     public boolean isInstalled(Query query) throws SQLException {
         Answer known = last;

@@ -10,7 +10,7 @@ import org.springframework.core.env.Environment;
 /**
  * The properties that apply to the outboxes of all the application's databases. Immutable.
  *
- * @param owner null if each database's messages belong to its resource name
+ * @param owner null if each database's messages belong to its default owner
  */
 record OutboxProperties(@Nullable String owner, OutboxSettings settings) {
 

@@ -8,7 +8,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Reserves the application's messages for its own deliveries as soon as the client exists. Beans may send messages
- * during their initialization, long before the deliveries start, and no other application may adopt these.
+ * during their initialization, long before the deliveries start, and no standalone agent may take these.
  */
 final class OwnerAssignment implements BeanPostProcessor {
 

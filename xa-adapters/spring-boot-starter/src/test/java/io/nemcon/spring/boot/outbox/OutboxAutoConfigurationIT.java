@@ -183,12 +183,12 @@ class OutboxAutoConfigurationIT {
                 application.withBean(OutboxTarget.class, () -> message -> {
                     throw new IOException("no room");
                 }),
-                "owner:orders&");
+                "owner:orders&application@&");
     }
 
     @Test
-    void withoutATargetMessagesMayBeAdoptedUnlessTheirOwnerIsSet() {
-        requireOwner(application, "sender:orders&");
+    void withoutATargetMessagesNameTheirSenderUnlessTheirOwnerIsSet() {
+        requireOwner(application.withPropertyValues("spring.application.name=shop"), "sender:orders&shop@&");
         requireOwner(application.withPropertyValues("nemcon.outbox.owner=mailer"), "owner:mailer&");
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.endtoend.outbox;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
+import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
@@ -56,7 +57,8 @@ final class SendingApp {
                         nemcon,
                         orders.name().value(),
                         orders,
-                        KafkaTarget.of(Map.of("bootstrap.servers", config.kafka())))) {
+                        KafkaTarget.of(Map.of("bootstrap.servers", config.kafka())),
+                        OutboxSettings.defaults().owner("senders"))) { // Each process has a name of its own.
             for (int i = 0; config.sends() && i < THREADS; i++) {
                 String key = config.name() + "-" + i;
                 Thread sender = new Thread(() -> sendForEver(nemcon, orders, stock, key), key);

@@ -116,7 +116,7 @@ class OutboxCommandTest {
     void messagesAreCountedByOwnerAndMovedWithTheirHeaders() throws Exception {
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory())) {
             Outbox outbox = nemcon.outbox(database).alsoWithoutTransaction();
-            outbox.owner("shop").send("mails", "anna", null, Map.of("type", "a&b"));
+            outbox.owner("shop@orders").send("mails", "anna", null, Map.of("type", "a&b"));
             outbox.owner("shop2").send("mails", "anna", "of another owner");
             outbox.send("mails", "anna", null, Map.of("type", "old"));
             outbox.send("invoices", "anna", "of another topic");
@@ -124,26 +124,27 @@ class OutboxCommandTest {
         refuse("seq <= 2");
         assertThat(run("list")).isZero();
         assertThat(err.toString())
-                .contains("1 message of shop" + System.lineSeparator(), "2 messages without an owner");
+                .contains("1 message of shop@orders" + System.lineSeparator(), "2 messages without an owner");
         assertThat(run("retry", "--owner", "shop2")).isZero();
         assertThat(err.toString()).contains("1 message retried");
 
-        assertThat(run("move", "--to", "store")).as("whose?").isEqualTo(2);
-        assertThat(run("move", "--from", "shop", "--to", "a'b")).isEqualTo(2);
-        assertThat(run("move", "--from", "nobody", "--to", "store")).isEqualTo(1);
-        assertThat(run("move", "--from", "shop", "--to", "store", "--output", "json"))
+        assertThat(run("move", "--to", "store@orders")).as("whose?").isEqualTo(2);
+        assertThat(run("move", "--from", "shop@orders", "--to", "a'b")).isEqualTo(2);
+        assertThat(run("move", "--from", "nobody", "--to", "store@orders")).isEqualTo(1);
+        assertThat(run("move", "--from", "shop@orders", "--to", "store@orders", "--output", "json"))
                 .isZero();
         assertThat(out.toString()).isEqualToNormalizingNewlines("{\"moved\":1}\n");
-        assertThat(run("move", "--unowned", "--topic", "mails", "--to", "store"))
+        assertThat(run("move", "--unowned", "--topic", "mails", "--to", "store@orders"))
                 .isZero();
 
-        assertThat(run("list", "--owner", "store", "--output", "json")).isZero();
-        assertThat(out.toString()).contains("\"owners\":[{\"owner\":\"store\",\"waiting\":2}]");
+        assertThat(run("list", "--owner", "store@orders", "--output", "json")).isZero();
+        assertThat(out.toString()).contains("\"owners\":[{\"owner\":\"store@orders\",\"waiting\":2}]");
         try (Statement statement = open.createStatement();
                 ResultSet row = statement.executeQuery(
                         "SELECT LISTAGG(headers, ' ') WITHIN GROUP (ORDER BY seq) FROM PUBLIC.NEMCON_OUTBOX")) {
             row.next();
-            assertThat(row.getString(1)).isEqualTo("owner:store&type=a%26b owner:shop2& owner:store&type=old ");
+            assertThat(row.getString(1))
+                    .isEqualTo("owner:orders&store@&type=a%26b owner:shop2& owner:orders&store@&type=old ");
         }
     }
 

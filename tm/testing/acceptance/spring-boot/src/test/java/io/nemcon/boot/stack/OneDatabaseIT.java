@@ -162,7 +162,7 @@ class OneDatabaseIT {
             assertThat(application
                             .getBean(JdbcTemplate.class)
                             .queryForList("select headers from nemcon_outbox", String.class))
-                    .containsExactly("sender:billing&", "sender:billing&");
+                    .containsExactly("sender:billing&billing@&", "sender:billing&billing@&");
         }
     }
 
