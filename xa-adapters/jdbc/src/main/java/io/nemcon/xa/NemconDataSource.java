@@ -19,6 +19,7 @@ import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.timeouts.ServerTimeouts;
+import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -190,6 +191,9 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
     private WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         timeouts.set(borrowed, context.millisLeft());
         WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
+        if (branch instanceof TwoPhaseBranch limited) {
+            limited.setWhenCoordinated(timeouts.forCoordination(borrowed, context::millisLeft));
+        }
         admission.observe(branch, id, borrowed.connection());
         statements.apply(branch, context, borrowed.connection());
         return branch;

@@ -283,8 +283,8 @@ public final class NemconDataSourceBuilder {
 
     /**
      * Sets whether the server is told to end a transaction whose client stays silent beyond its timeout, which releases
-     * the rows of a machine that has vanished. On a pool of the application, true costs two round trips in each
-     * transaction. Default: those timeouts that need no such round trips; none for an {@link #onlyResource}.
+     * the rows of a machine that has vanished. On a pool of the application, that costs two round trips. Default:
+     * there only for a transaction with a second resource, a service or a lock; never for an {@link #onlyResource}.
      */
     public NemconDataSourceBuilder serverTimeouts(boolean set) {
         return property(TimeoutPolicy.PROPERTY, Boolean.toString(set));

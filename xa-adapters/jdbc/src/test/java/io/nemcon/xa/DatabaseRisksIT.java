@@ -479,6 +479,9 @@ class DatabaseRisksIT {
                 RiskKind.SEVERAL_SERVERS, "2 servers", builder -> builder.url("jdbc:mariadb:loadbalance:" + servers)
                         .mode(Mode.LOCAL));
 
+        String twoNames = servers.replace("127.0.0.1:" + TestMySql.port(), "localhost:" + TestMariaDb.port());
+        assertNoRisk(builder -> builder.url("jdbc:mariadb:" + twoNames).mode(Mode.LOCAL));
+
         keep(() -> TestMySql.execute("set global read_only = off"));
         TestMySql.execute("set global read_only = on");
         assertNoRisk(builder -> builder.url("jdbc:mariadb:" + servers).mode(Mode.LOCAL));

@@ -38,6 +38,7 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
         this.transactions = nemcon.transactionManager();
         this.checks = new SessionChecks(name, new MessageRisks(nemcon));
         this.risks = RiskRegistry.of(nemcon.risks());
+        risks.checkBeforeOpening(name.value());
         risks.expectResource(name.value());
     }
 

@@ -252,6 +252,12 @@ public interface Branch {
     /** Stops a running statement, so that a rollback can follow. Must not block for long. */
     void cancel();
 
+    /**
+     * Called when the transaction has a second resource, a service or a lock, so that others depend on its end. May be
+     * called repeatedly.
+     */
+    default void onCoordinated() {}
+
     /** Sets the branch's connection aside while the transaction is suspended. */
     default void suspend() {}
 

@@ -210,6 +210,10 @@ final class Enlistment {
         return snapshot[0];
     }
 
+    void onCoordinated() {
+        runIfActive(branch::onCoordinated, "onCoordinated");
+    }
+
     /** Whether the branch may have written, which is assumed if it can't be asked. */
     boolean hasWritten() {
         boolean[] written = {true};

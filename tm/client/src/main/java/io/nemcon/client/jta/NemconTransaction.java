@@ -183,6 +183,7 @@ public class NemconTransaction implements Transaction {
         if (unsafe != null) {
             throw new RiskRefusedException(unsafe);
         }
+        onCoordinated();
         TransactionContext context = joinKey().toSend();
         // Set before the check, because the completing thread reads it once completion has begun.
         propagated = true;
@@ -352,6 +353,9 @@ public class NemconTransaction implements Transaction {
                 lifecycle.markRollbackOnly(cause);
                 throw rollbackException(cause);
             }
+            if (isCoordinated()) {
+                onCoordinated();
+            }
             return true;
         } catch (SystemException refused) {
             throwIfRollbackOnly(); // If the transaction was marked meanwhile, report that as the reason.
@@ -412,6 +416,9 @@ public class NemconTransaction implements Transaction {
             calls.checkNotShared(resource, branch);
         }
         terminator.checkLocksBeforeWork();
+        if (isNew && isCoordinated()) {
+            onCoordinated();
+        }
         TransactionControl current = control;
         if (current != null) {
             current.onBranchEnlisted(branch);
@@ -422,6 +429,10 @@ public class NemconTransaction implements Transaction {
     /** Whether it has a second resource, a service or a lock. The calling thread's locks count. */
     private boolean isCoordinated() {
         return branches.hasSeveralParticipants() || terminator.dependsOnOthers();
+    }
+
+    private void onCoordinated() {
+        branches.all().forEach(Enlistment::onCoordinated);
     }
 
     /**
@@ -530,6 +541,7 @@ public class NemconTransaction implements Transaction {
      */
     boolean lock(List<LockWant> wants, long timeoutNanos) throws InterruptedException {
         requireOpen("a lock can't be taken");
+        onCoordinated();
         return terminator.lock(wants, timeoutNanos);
     }
 
@@ -537,6 +549,7 @@ public class NemconTransaction implements Transaction {
     void dependOn(HeldClaim held) {
         requireOpen("it can't be made dependent on a lock");
         terminator.dependOn(held);
+        onCoordinated();
     }
 
     /**
@@ -545,6 +558,7 @@ public class NemconTransaction implements Transaction {
     void checkMayDependOnThreadLock() {
         if (lifecycle.isOpen()) {
             LocalModeLocks.checkBeforeLock(gtrid(), branches.all());
+            onCoordinated();
         }
     }
 

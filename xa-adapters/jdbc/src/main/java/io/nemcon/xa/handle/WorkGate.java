@@ -90,6 +90,9 @@ public final class WorkGate {
     /** The call by which a handle that had changed rows has tried to commit them; null if there was none. */
     private volatile @Nullable String refusedCommit;
 
+    /** Null if the connection needs none. Set before another thread knows the branch. */
+    private @Nullable CoordinatedSetting setting;
+
     public WorkGate(BranchId id, Connection connection, BranchContext context, WorkListener listener) {
         this(id, connection, context, listener, null);
     }
@@ -140,6 +143,33 @@ public final class WorkGate {
                 risks.resource(),
                 "Code has written to " + risks.resource() + " and has ignored that its " + call
                         + " was refused, so it does not know that its work would commit now");
+    }
+
+    /** Has this setting applied after {@link #onCoordinated}. Call it before {@link #newHandle}. */
+    public void setWhenCoordinated(@Nullable CoordinatedSetting wanted) {
+        setting = wanted;
+    }
+
+    /**
+     * Applies the setting of a coordinated transaction: at once if the branch may hold rows and its connection is free,
+     * and otherwise before its next statement.
+     */
+    public void onCoordinated(boolean hasWorked) {
+        CoordinatedSetting wanted = setting;
+        if (wanted == null || !wanted.require()) {
+            return;
+        }
+        if (!hasWorked || isBusy() || (wanted.mayStream() && openStatements.get() > 0)) {
+            return;
+        }
+        try {
+            run(true, () -> {
+                wanted.applyIfDue();
+                return null;
+            });
+        } catch (SQLException failed) {
+            setRollbackOnly("its database could not be told to end it if this process falls silent", failed);
+        }
     }
 
     /** Returns a new handle on the connection. */
@@ -332,6 +362,9 @@ public final class WorkGate {
     }
 
     void rolledBackToSavepoint() {
+        if (setting != null) {
+            setting.onRollbackToSavepoint();
+        }
         listener.rolledBackToSavepoint();
     }
 
@@ -433,9 +466,15 @@ public final class WorkGate {
     /** Runs a statement: counts it, tells the listener, and lets {@link #cancelRunning} reach it. */
     @Nullable
     Object execute(Statement statement, SqlText text, Work work) throws SQLException {
+        CoordinatedSetting wanted = setting;
         running.add(statement);
         try {
-            return run(text, work);
+            return wanted == null
+                    ? run(text, work)
+                    : run(text, () -> {
+                        wanted.beforeStatement(statement);
+                        return work.run();
+                    });
         } finally {
             running.remove(statement);
         }

@@ -9,7 +9,9 @@ import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.ServerLists;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +32,7 @@ public final class WritableServers {
 
     private interface Question {
         /** Returns an empty string if the server does not accept writes. */
-        String nameIfWritable(String url, Connection connection) throws SQLException;
+        String nameIfWritable(Connection connection) throws SQLException;
     }
 
     private static final String CHECK = "one server";
@@ -51,17 +53,26 @@ public final class WritableServers {
             return check(
                     settings,
                     lists.split(url),
-                    (server, connection) -> lists.isReadOnly(connection) ? "" : server,
+                    connection -> lists.isReadOnly(connection) ? "" : nameOfListedServer(connection),
                     "run SET GLOBAL read_only = ON on the replicas, and put that into their configuration");
         }
         if (adapter instanceof ChosenByDriver chosen) {
             return check(
                     settings,
                     chosen.urlsOfServers(url),
-                    (server, connection) -> chosen.primaryServer(connection),
+                    chosen::primaryServer,
                     "stop the former primary, and make it a standby of the new one");
         }
         return List.of();
+    }
+
+    /** Two entries of a list may lead to one server. */
+    private static String nameOfListedServer(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id)")) {
+            row.next();
+            return row.getString(1);
+        }
     }
 
     private static List<Finding> check(AdapterSettings settings, List<String> listed, Question question, String fix) {
@@ -77,7 +88,7 @@ public final class WritableServers {
         for (String server : servers) {
             try (Connection connection = Connecting.connect(server, settings.driverProperties(), CONNECT_TIMEOUT_MS)) {
                 connection.setNetworkTimeout(Runnable::run, (int) CONNECT_TIMEOUT_MS);
-                writable.add(question.nameIfWritable(server, connection));
+                writable.add(question.nameIfWritable(connection));
             } catch (SQLException e) {
                 silent = server;
             }
@@ -87,7 +98,8 @@ public final class WritableServers {
             return List.of(Finding.risk(
                     RiskKind.SEVERAL_SERVERS,
                     CHECK,
-                    writable.size() + " servers of " + JdbcPasswords.masked(settings.url()) + " accept writes",
+                    writable.size() + " servers of " + JdbcPasswords.masked(settings.url())
+                            + " accept writes, so a transaction and its recovery can reach different ones",
                     fix));
         }
         return silent.isEmpty() ? List.of() : unanswered(silent);

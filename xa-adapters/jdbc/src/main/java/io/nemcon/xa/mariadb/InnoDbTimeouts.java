@@ -100,8 +100,9 @@ final class InnoDbTimeouts implements TimeoutDialect {
         if (settable) {
             return Finding.ok(
                     CHECK,
-                    "the server releases the rows of a vanished machine after the transaction's timeout; on a pool"
-                            + " of the application without serverTimeouts(true), after up to " + ownLimit());
+                    "the server releases the rows of a vanished machine after the transaction's timeout; those of a"
+                            + " transaction with this database alone, on a pool of the application, after up to "
+                            + ownLimit());
         }
         String words = "Nemcon cannot set the server's timeouts, so a vanished machine keeps its rows locked for up to "
                 + ownLimit();
@@ -109,12 +110,10 @@ final class InnoDbTimeouts implements TimeoutDialect {
     }
 
     @Override
-    public Optional<String> gap(boolean evenIfReachable) {
-        if (isOwnLimitAcceptable() || settable && evenIfReachable) {
-            return Optional.empty();
-        }
-        return Optional.of("If this machine vanishes, its rows stay locked for up to " + ownLimit() + "; "
-                + (settable ? "set serverTimeouts(true) (server-timeouts=true in Spring Boot), or " : "") + remedy()
-                + ".");
+    public Optional<String> gap() {
+        return isOwnLimitAcceptable() || settable
+                ? Optional.empty()
+                : Optional.of("If this machine vanishes, its rows stay locked for up to " + ownLimit() + "; " + remedy()
+                        + ".");
     }
 }

@@ -77,7 +77,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
     private volatile @Nullable String isolation;
 
     /** Null unless timeouts are set for each transaction, as they are behind a pooler. */
-    private volatile @Nullable PooledTimeouts pooledTimeouts;
+    private volatile @Nullable LocalTimeouts pooledTimeouts;
 
     private final NewestCommit newestCommit = new NewestCommit();
 
@@ -253,7 +253,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         }
         connection.unwrap(PGConnection.class).setPrepareThreshold(0); // the URL may say otherwise
         String level = isolation;
-        PooledTimeouts timeouts = pooledTimeouts;
+        LocalTimeouts timeouts = pooledTimeouts;
         String all = (level == null ? "" : ";SET TRANSACTION ISOLATION LEVEL " + level)
                 + localSettings
                 + (timeouts == null ? "" : timeouts.forTransaction(context.millisLeft()));
@@ -340,7 +340,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
         decisions.invalidateCachedCheck(); // a new connection, so the server may have been restarted
         String incarnation = timelines.incarnationOf(connection);
         if (isBehindPooler() && TimeoutPolicy.of(settings) != TimeoutPolicy.NONE) {
-            pooledTimeouts = PooledTimeouts.read(connection);
+            pooledTimeouts = LocalTimeouts.read(connection);
         }
         connection.setAutoCommit(true);
         decisions.detectStandbys(connection);

@@ -15,7 +15,7 @@ import org.postgresql.PGConnection;
  * PostgreSQL's timeouts for lost clients, which every role may set. Those of TCP find a machine that has vanished. The
  * others also end the transaction of a frozen process, and of a client behind a TCP proxy. Immutable.
  */
-final class PostgresTimeouts implements TimeoutDialect {
+final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransaction {
 
     /**
      * How long a client may be unreachable at least. Its rows are free after twice that time at the latest: a statement
@@ -51,7 +51,7 @@ final class PostgresTimeouts implements TimeoutDialect {
         FULL,
         /** Servers on Windows refuse {@code client_connection_check_interval}. */
         BETWEEN_STATEMENTS,
-        /** A session's settings would reach other clients, so {@link PooledTimeouts} sets them for each transaction. */
+        /** A session's settings would reach other clients, so {@link LocalTimeouts} sets them for each transaction. */
         POOLER,
         /** Whether there is a pooler is not known, or nothing is set behind it, or the server refuses the settings. */
         NONE,
@@ -122,7 +122,7 @@ final class PostgresTimeouts implements TimeoutDialect {
     @Override
     public @Nullable Statements statements(Connection connection, int limitSeconds, boolean evenIfReachable)
             throws SQLException {
-        if (support != Support.FULL && support != Support.BETWEEN_STATEMENTS) {
+        if (!isSettable()) {
             return null;
         }
         String rows = " from " + settings(limitSeconds, evenIfReachable) + " where " + Pooler.PID + " = "
@@ -133,6 +133,20 @@ final class PostgresTimeouts implements TimeoutDialect {
                 "select pg_catalog.set_config(name, pg_catalog.current_setting(" + SAVED + "), false)" + rows + CURRENT
                         + " = value::interval and pg_catalog.current_setting(" + SAVED + ", true) <> ''",
                 true);
+    }
+
+    private boolean isSettable() {
+        return support == Support.FULL || support == Support.BETWEEN_STATEMENTS;
+    }
+
+    @Override
+    public void setForTransaction(Connection connection, long millisLeft) throws SQLException {
+        String sql = isSettable() ? LocalTimeouts.show(connection).forTransaction(millisLeft) : "";
+        if (!sql.isEmpty()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql.substring(1));
+            }
+        }
     }
 
     /** Each value is written as the server shows that setting: with a unit, or for TCP without one. */
@@ -177,7 +191,7 @@ final class PostgresTimeouts implements TimeoutDialect {
     }
 
     @Override
-    public Optional<String> gap(boolean evenIfReachable) {
+    public Optional<String> gap() {
         return support == Support.NONE ? Optional.of(NOT_SET + "; " + REMEDY + ".") : Optional.empty();
     }
 }

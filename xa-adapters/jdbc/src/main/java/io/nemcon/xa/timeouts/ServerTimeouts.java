@@ -1,7 +1,9 @@
 package io.nemcon.xa.timeouts;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.handle.CoordinatedSetting;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
@@ -11,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The timeouts stay on a pooled connection between transactions, so a transaction like the one before it sends no
  * statement for them. They are reset before the application uses the connection outside of a transaction. A pool that
- * Nemcon borrows from has users that it does not see, so it keeps only those that end unreachable clients.
+ * Nemcon borrows from has users that it does not see, so it keeps only those that end unreachable clients. A
+ * coordinated transaction gets the others too, for as long as it has the connection.
  */
 public final class ServerTimeouts {
 
@@ -122,6 +126,32 @@ public final class ServerTimeouts {
         }
     }
 
+    /** Returns what a coordinated transaction needs beyond {@link #set}; null if there is nothing. */
+    public @Nullable CoordinatedSetting forCoordination(BorrowedConnection borrowed, LongSupplier millisLeft) {
+        TimeoutDialect server = dialect;
+        return server == null || evenIfReachable
+                ? null
+                : new CoordinatedSetting(() -> setInTransaction(server, borrowed, millisLeft.getAsLong()));
+    }
+
+    private void setInTransaction(TimeoutDialect server, BorrowedConnection borrowed, long millisLeft)
+            throws SQLException {
+        Connection pooled = borrowed.connection();
+        int limitSeconds = TimeoutPolicy.limitSeconds(millisLeft);
+        if (limitSeconds == TimeoutPolicy.UNLIMITED) {
+            return;
+        }
+        if (server instanceof TimeoutDialect.OfTransaction local) {
+            local.setForTransaction(DriverConnections.unwrapFully(pooled), millisLeft);
+            return;
+        }
+        Statements statements = server.statements(pooled, limitSeconds, true);
+        if (statements != null) {
+            borrowed.beforeGivingBack(SessionTimeouts::reset);
+            SessionTimeouts.set(pooled, statements, limitSeconds, true, answerTimeoutMs);
+        }
+    }
+
     /** Restores the session's own settings, for use outside of transactions. */
     public void reset(Connection pooled) throws SQLException {
         SessionTimeouts.reset(pooled);
@@ -129,6 +159,6 @@ public final class ServerTimeouts {
 
     /** Returns a sentence with its remedy if a lost client keeps its row locks for long; empty otherwise. */
     public String limits() {
-        return dialect == null ? "" : dialect.gap(evenIfReachable).orElse("");
+        return dialect == null ? "" : dialect.gap().orElse("");
     }
 }

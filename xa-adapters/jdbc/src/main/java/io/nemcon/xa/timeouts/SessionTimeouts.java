@@ -30,7 +30,7 @@ final class SessionTimeouts {
         return now != null && now.limitSeconds == limitSeconds && now.evenIfReachable == evenIfReachable;
     }
 
-    /** Replaces the timeouts of a connection that has no transaction. After an exception it has to be discarded. */
+    /** Replaces the timeouts of a connection, which has no transaction if they are transactional. After an exception it has to be discarded. */
     static void set(
             Connection pooled, Statements statements, int limitSeconds, boolean evenIfReachable, int answerTimeoutMs)
             throws SQLException {

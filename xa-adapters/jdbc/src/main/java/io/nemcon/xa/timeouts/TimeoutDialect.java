@@ -27,6 +27,12 @@ public interface TimeoutDialect {
         boolean needsKeepalive();
     }
 
+    /** Implemented by a dialect whose settings can end with the transaction. */
+    interface OfTransaction {
+        /** Limits the open transaction without taking its snapshot, and keeps settings that are stricter. */
+        void setForTransaction(Connection connection, long millisLeft) throws SQLException;
+    }
+
     /**
      * @param set applies the timeouts, and keeps settings that are stricter
      * @param reset restores the former values, except those that the application has changed since
@@ -51,5 +57,5 @@ public interface TimeoutDialect {
     Finding describe();
 
     /** Returns a sentence with its remedy if a vanished client keeps its row locks for long despite the statements. */
-    Optional<String> gap(boolean evenIfReachable);
+    Optional<String> gap();
 }

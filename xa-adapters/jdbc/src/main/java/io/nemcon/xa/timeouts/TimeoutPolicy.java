@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Which server timeouts a data source sets, and how long they are. */
 public enum TimeoutPolicy {
-    /** Those that cost no round trips in each transaction, and leave the other users of a pool alone. */
+    /** All for a coordinated transaction. For others, those that cost no round trips in each transaction. */
     DEFAULT,
     ALL,
     NONE;

@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import io.nemcon.xa.engine.BranchStateMachine;
 import io.nemcon.xa.handle.CatalogChecks;
+import io.nemcon.xa.handle.CoordinatedSetting;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -76,6 +77,16 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     /** See {@link WorkGate#checkStatements}. */
     public void checkStatements(StatementRisks risks, CatalogChecks.OfBranch checks) {
         gate.checkStatements(risks, checks);
+    }
+
+    /** See {@link WorkGate#setWhenCoordinated}. */
+    public void setWhenCoordinated(@Nullable CoordinatedSetting setting) {
+        gate.setWhenCoordinated(setting);
+    }
+
+    @Override
+    public void onCoordinated() {
+        gate.onCoordinated(database.work().any());
     }
 
     /** Sets what is called from {@link #committedOnOwnConnection}. A decision row is kept until its result completes. */

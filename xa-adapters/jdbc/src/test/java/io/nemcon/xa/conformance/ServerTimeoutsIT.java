@@ -1,11 +1,15 @@
 package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.OwnTransaction;
+import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.LinkState;
@@ -19,10 +23,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -72,11 +78,13 @@ class ServerTimeoutsIT {
 
     /** Returns after how many seconds the server ends a silent transaction of this session. */
     private int limit(DataSource source) throws SQLException {
-        return PlainSql.number(
-                source,
-                isPostgres()
-                        ? "select setting::int / 1000 from pg_settings where name = 'idle_in_transaction_session_timeout'"
-                        : "select @@session." + variable());
+        return PlainSql.number(source, limitQuery());
+    }
+
+    private String limitQuery() {
+        return isPostgres()
+                ? "select setting::int / 1000 from pg_settings where name = 'idle_in_transaction_session_timeout'"
+                : "select @@session." + variable();
     }
 
     private String setLimit(int seconds) {
@@ -165,9 +173,8 @@ class ServerTimeoutsIT {
                 if (isPostgres()) {
                     assertThat(PlainSql.text(pool, "show tcp_user_timeout")).isEqualTo("20000");
                     assertThat(PlainSql.text(orders, "show tcp_user_timeout")).isEqualTo("0");
-                } else {
-                    assertThat(orders.limits()).contains("rows stay locked for up to 8 h", "serverTimeouts(true)");
                 }
+                assertThat(orders.limits()).doesNotContain("vanish");
             }
             try (NemconDataSource orders =
                     builder(transactions).borrowFrom(pool).serverTimeouts(true).build()) {
@@ -176,6 +183,53 @@ class ServerTimeoutsIT {
                 assertThat(limit(pool)).isEqualTo(serversLimit());
                 assertThat(orders.limits()).doesNotContain("vanish");
             }
+        }
+    }
+
+    /** Asks without a call through the data source, which would apply a limit that is still due. */
+    private int limitOfSession(Connection driver) throws SQLException {
+        return Integer.parseInt(text(driver, limitQuery()));
+    }
+
+    @Test
+    void aTransactionOnABorrowedPoolIsLimitedFromTheMomentThatItIsCoordinated(@TempDir Path folder) throws Exception {
+        try (HikariDataSource pool = applicationsPool();
+                Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder));
+                NemconDataSource orders = login.configure(NemconDataSource.builder(nemcon, "orders"))
+                        .examine(false)
+                        .borrowFrom(pool)
+                        .build();
+                NemconDataSource stock = NemconDataSource.builder(nemcon, "stock")
+                        .url("jdbc:h2:mem:" + folder.getFileName())
+                        .build()) {
+            Connection driver;
+            try (Connection pooled = pool.getConnection()) {
+                driver = pooled.unwrap(Connection.class);
+            }
+            LockingTransaction transaction = nemcon.userTransaction();
+            List<Executable> coordinations =
+                    List.of(() -> transaction.lock("account"), () -> PlainSql.number(stock, "select 1"));
+            for (Executable coordination : coordinations) {
+                transaction.begin();
+                PlainSql.execute(orders, "update account set balance = balance + 1 where id = 1");
+                assertThat(limitOfSession(driver)).isEqualTo(serversLimit());
+                assertThatCode(coordination::execute).doesNotThrowAnyException();
+                assertThat(limitOfSession(driver)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+                transaction.commit();
+                assertThat(limit(pool)).isEqualTo(serversLimit());
+            }
+
+            transaction.begin();
+            transaction.lock("account");
+            assertThat(limit(orders)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            transaction.rollback();
+            assertThat(limit(pool)).isEqualTo(serversLimit());
+
+            PlainSql.execute(pool, setLimit(25));
+            transaction.begin();
+            transaction.lock("account");
+            assertThat(limit(orders)).as("a stricter setting").isEqualTo(25);
+            transaction.commit();
         }
     }
 

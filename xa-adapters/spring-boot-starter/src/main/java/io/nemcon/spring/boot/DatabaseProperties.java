@@ -90,8 +90,8 @@ public class DatabaseProperties {
     private boolean onePhaseWitness;
 
     /** Whether the server is told to end a transaction whose client stays silent beyond its timeout. On a pool of the
-     * application, true costs two round trips in each transaction. Default: those timeouts that need no such round
-     * trips; none for an application's only resource. */
+     * application, that costs two round trips. Default: there only for a transaction with a second resource, a service
+     * or a lock; never for an application's only resource. */
     private @Nullable Boolean serverTimeouts;
 
     /** Schema of the table nemcon_witness, for MariaDB, MySQL and XA data sources. Default: the connection's schema. */

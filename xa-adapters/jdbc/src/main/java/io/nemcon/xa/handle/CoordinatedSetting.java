@@ -1,0 +1,65 @@
+package io.nemcon.xa.handle;
+
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * A setting that a branch's connection needs only if the transaction is coordinated, which may show at any time before
+ * its commit. Applying it twice does no harm. Thread-safe.
+ */
+public final class CoordinatedSetting {
+
+    /** The SQLSTATE with which PostgreSQL refuses all but a rollback after an error. */
+    private static final String IN_FAILED_TRANSACTION = "25P02";
+
+    /** Sends the setting inside the open transaction, without taking its snapshot. */
+    public interface Action {
+        void run() throws SQLException;
+    }
+
+    private final Action action;
+    private volatile boolean needed;
+    private volatile boolean applied;
+    private volatile boolean mayStream;
+
+    public CoordinatedSetting(Action action) {
+        this.action = action;
+    }
+
+    /** Notes that the transaction is coordinated. Returns whether the setting still has to be applied. */
+    boolean require() {
+        needed = true;
+        return !applied;
+    }
+
+    /** Whether a statement may still be reading its rows, which another command would refuse or load all at once. */
+    boolean mayStream() {
+        return mayStream;
+    }
+
+    void beforeStatement(Statement statement) throws SQLException {
+        if (!applied && statement.getFetchSize() != 0) {
+            mayStream = true;
+        }
+        applyIfDue();
+    }
+
+    /** A database may undo the setting with the work. */
+    void onRollbackToSavepoint() {
+        applied = false;
+    }
+
+    void applyIfDue() throws SQLException {
+        if (!needed || applied) {
+            return;
+        }
+        try {
+            action.run();
+            applied = true;
+        } catch (SQLException e) {
+            if (!IN_FAILED_TRANSACTION.equals(e.getSQLState())) { // Otherwise it is due again at the next statement.
+                throw e;
+            }
+        }
+    }
+}
