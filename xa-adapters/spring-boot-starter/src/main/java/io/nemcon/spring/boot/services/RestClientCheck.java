@@ -74,7 +74,7 @@ final class RestClientCheck implements BeanPostProcessor, SmartInitializingSingl
     /** A template in a field of the application's bean can be checked like a bean, because it is mutable. */
     private void addToFieldsOf(Object bean) {
         String type = bean.getClass().getName();
-        if (applicationPackages.stream().anyMatch(name -> name.isEmpty() || type.startsWith(name + "."))) {
+        if (applicationPackages.stream().anyMatch(name -> type.startsWith(name + "."))) {
             ReflectionUtils.doWithFields(
                     bean.getClass(),
                     field -> {

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.internal.EarlierFailure;
 import io.nemcon.client.jta.RolledBackException;
+import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.protocol.Reason;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -36,6 +37,8 @@ record CommitFailures(ListableBeanFactory beans) {
             return translated;
         } else if (cause != null && EarlierFailure.isOne(cause)) {
             return null; // A handler of duplicate keys would take the rollback for work that is done.
+        } else if (cause instanceof RiskRefusedException) {
+            return null; // JPA would take it for a misuse of its own API.
         } else if (cause instanceof SQLException refused) {
             return beans.getBeanProvider(SQLExceptionTranslator.class)
                     .getIfUnique(SQLExceptionSubclassTranslator::new)
