@@ -65,11 +65,6 @@ public final class PropagatingHttpClient extends HttpClient {
         return same.build();
     }
 
-    /** Wraps a client that only talks to services of the same group: each request carries the transaction. */
-    public static HttpClient of(HttpClient client, Propagation propagation) {
-        return of(client, propagation, any -> true);
-    }
-
     /**
      * Wraps a client.
      *
