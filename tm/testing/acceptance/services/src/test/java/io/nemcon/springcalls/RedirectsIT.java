@@ -183,7 +183,7 @@ class RedirectsIT {
 
         assertThatThrownBy(() -> inTransaction(call)).hasMessageContaining("is redirected");
         assertThat(arrived).isEmpty();
-        call.get();
+        assertThat(call.get()).isNotNull();
         assertThat(arrived).containsExactly("stranger GET");
     }
 }
