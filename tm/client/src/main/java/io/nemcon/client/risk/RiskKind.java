@@ -12,11 +12,11 @@ public enum RiskKind {
     OWN_TRANSACTION_MANAGERS(
             "The application has transaction managers of its own, which commit their databases one after the "
                     + "other, so that a failure in between leaves half of the work.",
-            "Set `nemcon.transaction-managers=join`, or delete those beans."),
+            "Set `nemcon.transaction-managers=join`, or `separate` to keep them as they are."),
     /** {@code dynamic-datasource-transaction} */
     DYNAMIC_DATASOURCE_TRANSACTION(
             "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",
-            "Replace it with `@Transactional`."),
+            "Replace it with `@Transactional`, or keep it with `nemcon.transaction-managers=separate`."),
     /** {@code ignored-routing-switch} */
     IGNORED_ROUTING_SWITCH(
             "A routing data source is switched while JPA keeps its first connection, so that statements go to the"
@@ -33,18 +33,18 @@ public enum RiskKind {
             "Set `primary=true` for one database."),
     /** {@code local-mode-fallback} */
     LOCAL_MODE_FALLBACK(
-            "A database takes part in local mode although nobody chose that, so that its work is atomic only with"
-                    + " restrictions.",
+            "A database beside others takes part in local mode because two-phase mode has failed to start, so that a "
+                    + "`COMMIT` in a procedure can leave half of a transaction.",
             "Remove the cause that the message names, or set the database's `mode` to `local`."),
     /** {@code unknown-property} */
     UNKNOWN_PROPERTY(
-            "A property under `nemcon.` is not known and has no effect, so that a safeguard that it should turn "
-                    + "on is off.",
-            "Correct its spelling, or delete it."),
+            "A property under `nemcon.` is misspelt, or a pool's schema, isolation, initial SQL or TLS setting has no "
+                    + "effect, so that a safeguard that it should turn on is off.",
+            "Correct its name, or delete it."),
     /** {@code custom-jpa-dialect} */
     CUSTOM_JPA_DIALECT(
             "A custom JPA dialect begins transactions in its own way, which Nemcon's manager does not run.",
-            "Move that code out of the dialect's `beginTransaction`."),
+            "Move that code into the dialect's `prepareTransaction`, or into a `TransactionExecutionListener` bean."),
     /** {@code self-invocation} */
     SELF_INVOCATION(
             "A method with `@Transactional` or `@TransactionLock` was called without Spring's proxy, so that "

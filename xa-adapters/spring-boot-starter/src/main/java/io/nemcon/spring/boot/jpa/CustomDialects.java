@@ -14,9 +14,6 @@ import org.springframework.util.ClassUtils;
  */
 public final class CustomDialects {
 
-    public static final String REMEDY =
-            "Move that code into the dialect's prepareTransaction, or into a TransactionExecutionListener bean.";
-
     private CustomDialects() {}
 
     /** Describes the code of the application that would not run in a JTA transaction, if there is any. */

@@ -141,8 +141,7 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                 .check(
                         RiskKind.CUSTOM_JPA_DIALECT,
                         name,
-                        "the persistence unit '" + name + "' would skip code of the application, because " + skipped
-                                + ". " + CustomDialects.REMEDY));
+                        "the persistence unit '" + name + "' would skip code of the application, because " + skipped));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         if (isEclipseLink(unit)) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));

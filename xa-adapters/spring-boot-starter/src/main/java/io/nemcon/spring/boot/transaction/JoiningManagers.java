@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.jpa.CustomDialects;
 import io.nemcon.spring.boot.jpa.Enlistments;
@@ -181,7 +182,7 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
             }
             requireSpringsOwn(manager, name);
             CustomDialects.skippedCode(manager.getJpaDialect()).ifPresent(skipped -> {
-                throw cannotJoin(name, skipped, CustomDialects.REMEDY);
+                throw cannotJoin(name, skipped, RiskKind.CUSTOM_JPA_DIALECT.remedy());
             });
             Member member = new JpaMember(name, manager, factory, joining.beans.getBean(SharedConnections.class));
             return new JpaManagerAdapter(joining.joined(manager, member), manager);
