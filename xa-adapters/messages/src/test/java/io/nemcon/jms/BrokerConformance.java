@@ -66,7 +66,10 @@ abstract class BrokerConformance {
     @BeforeAll
     void start() throws Exception {
         broker = startBroker();
-        nemcon = Nemcon.open(NemconConfig.inMemory());
+        nemcon = Nemcon.open(NemconConfig.inMemory()
+                .acceptedRisks(
+                        "consumer-per-transaction:jobs:aTransactionReceivesAGroupWithOneConsumerAfterAnotherAndThatIsOneRisk",
+                        "listener-outside-transaction:jobs:anOrdinaryConsumerThatReceivesDuringATransactionIsARisk"));
         tx = nemcon.userTransaction();
     }
 

@@ -218,6 +218,7 @@ abstract class ListenerComparison {
     @WithAndWithoutStarter
     void aGroupHasOneTransactionAtATimeAlsoIfNoConsumerIsCached(Setup setup) throws Exception {
         use(setup);
+        name = ListeningApplication.UNCACHED_GROUPS;
 
         bookInGroups(FOUR_THREADS.andThen(container -> container.setCacheLevel(CACHE_NONE)));
     }

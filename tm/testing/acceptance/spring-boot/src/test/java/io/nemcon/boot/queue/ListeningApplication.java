@@ -30,6 +30,9 @@ final class ListeningApplication implements AutoCloseable {
 
     static final Duration SOON = Duration.ofMinutes(1);
 
+    /** The only queue whose message groups may be received with a consumer for each transaction. */
+    static final String UNCACHED_GROUPS = "uncached-groups";
+
     enum Setup {
         SPRING_ALONE,
         STARTER,
@@ -79,6 +82,7 @@ final class ListeningApplication implements AutoCloseable {
                 .properties(
                         "nemcon.enabled=" + (setup != Setup.SPRING_ALONE),
                         "nemcon.in-memory=true",
+                        "nemcon.accepted-risks=consumer-per-transaction:application-jms:" + UNCACHED_GROUPS,
                         "spring.main.lazy-initialization=true",
                         "spring.flyway.enabled=false",
                         "spring.liquibase.enabled=false",
