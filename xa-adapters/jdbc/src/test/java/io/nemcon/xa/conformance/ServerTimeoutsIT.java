@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -224,6 +225,29 @@ class ServerTimeoutsIT {
             assertThat(limit(orders)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
             transaction.rollback();
             assertThat(limit(pool)).isEqualTo(serversLimit());
+
+            transaction.begin();
+            PlainSql.execute(orders, "update account set balance = balance + 1 where id = 1");
+            try (Connection handle = orders.getConnection()) {
+                Savepoint before = handle.setSavepoint();
+                transaction.lock("account");
+                handle.rollback(before);
+            }
+            assertThat(limit(orders))
+                    .as("after a rollback to a savepoint")
+                    .isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            transaction.rollback();
+
+            transaction.begin();
+            try (Connection handle = orders.getConnection();
+                    Statement statement = handle.createStatement()) {
+                statement.setFetchSize(combination.product() == Product.MYSQL ? Integer.MIN_VALUE : 1);
+                ResultSet streamed = statement.executeQuery("select id from account");
+                PlainSql.number(stock, "select 1");
+                assertThat(streamed.next()).isTrue();
+            }
+            assertThat(limit(orders)).as("after a streamed query").isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            transaction.rollback();
 
             PlainSql.execute(pool, setLimit(25));
             transaction.begin();
