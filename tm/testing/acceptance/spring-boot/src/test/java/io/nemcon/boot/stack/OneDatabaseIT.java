@@ -269,10 +269,12 @@ class OneDatabaseIT {
     }
 
     @Test
-    void anUnknownPropertyIsReportedWithTheNearestOne(CapturedOutput output) {
-        start("jdbc:h2:mem:properties", "nemcon.group.nodes=tm1:7650").close();
+    void aNearMissOfAPropertyStopsTheStartAndAnotherUnknownOneIsOnlyLogged(CapturedOutput output) {
+        assertThatThrownBy(() -> start("jdbc:h2:mem:properties", "nemcon.group.nodes=tm1:7650"))
+                .hasStackTraceContaining("refused risk unknown-property:nemcon.group.nodes")
+                .hasStackTraceContaining("the nearest known one is nemcon.group");
 
-        assertThat(output)
-                .contains("nemcon.group.nodes is unknown and has no effect; the nearest known one is nemcon.group");
+        start("jdbc:h2:mem:properties", "nemcon.version=1").close();
+        assertThat(output).containsPattern("WARN.*nemcon.version is unknown and has no effect");
     }
 }
