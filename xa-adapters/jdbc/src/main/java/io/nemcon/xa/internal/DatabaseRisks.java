@@ -33,7 +33,6 @@ public final class DatabaseRisks {
             RiskKind.MISSING_COMMIT_MARKERS,
             RiskKind.OUTDATED_TABLES,
             RiskKind.SEVERAL_SERVERS,
-            RiskKind.UNCAPTURED_ROUTINE,
             RiskKind.UNFORCED_COMMITS,
             RiskKind.UNNOTICED_RESTORE,
             RiskKind.UNSAFE_LAST_RESOURCE,

@@ -58,10 +58,12 @@ class DoctorCommandTest {
         String url = file + ";USER=app";
 
         assertThat(doctor.run("--url", url, "--mode", "local")).isZero();
-        assertThat(doctor.out()).contains("risk: unforced-commits");
+        assertThat(doctor.out()).contains("risk: unforced-commits", "note: unnoticed-restore");
         assertThat(doctor.run("--url", url, "--mode", "local", "--output", "json"))
                 .isZero();
-        assertThat(doctor.out()).contains("\"risk\":\"unforced-commits\"", "\"skipped\":0");
+        assertThat(doctor.out())
+                .as("the commit counter is skipped, because this user does not see its table yet")
+                .contains("\"risk\":\"unforced-commits\"", "\"skipped\":1");
     }
 
     @Test
