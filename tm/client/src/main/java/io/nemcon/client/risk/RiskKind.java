@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The ways in which data can go wrong that Nemcon can see. Later releases may add kinds; an id never changes. */
+/** The conditions under which Nemcon cannot keep a promise. Later releases may add and remove kinds. */
 public enum RiskKind {
     // Spring's transactions
 
@@ -17,16 +17,6 @@ public enum RiskKind {
     DYNAMIC_DATASOURCE_TRANSACTION(
             "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",
             "Replace it with `@Transactional`, or keep it with `nemcon.transaction-managers=separate`."),
-    /** {@code ignored-routing-switch} */
-    IGNORED_ROUTING_SWITCH(
-            "A routing data source is switched while JPA keeps its first connection, so that statements go to the"
-                    + " wrong database.",
-            "Give each database an entity manager factory of its own, or switch before the transaction begins."),
-    /** {@code writable-replica} */
-    WRITABLE_REPLICA(
-            "A routing data source sends writes to a replica that accepts them, where the primary never sees "
-                    + "them.",
-            "Make the replica read-only, or route the write to the primary."),
     /** {@code ambiguous-primary-database} */
     AMBIGUOUS_PRIMARY_DATABASE(
             "The primary database was guessed, so that code which names no data source may use the wrong one.",
@@ -45,34 +35,6 @@ public enum RiskKind {
     CUSTOM_JPA_DIALECT(
             "A custom JPA dialect begins transactions in its own way, which Nemcon's manager does not run.",
             "Move that code into the dialect's `prepareTransaction`, or into a `TransactionExecutionListener` bean."),
-    /** {@code self-invocation} */
-    SELF_INVOCATION(
-            "A method with `@Transactional` or `@TransactionLock` was called without Spring's proxy, so that "
-                    + "it writes without its transaction or its lock.",
-            "Call the method through an injected bean, and make it neither private nor final."),
-    /** {@code commit-after-exception} */
-    COMMIT_AFTER_EXCEPTION(
-            "A `@Transactional` method has written and then ends with a checked exception, for which Spring "
-                    + "commits the half that was done.",
-            "Name the exception in `rollbackFor`, or in `noRollbackFor` if the commit is intended."),
-    /** {@code swallowed-exception} */
-    SWALLOWED_EXCEPTION(
-            "Code in a transaction catches an exception that can come after a part of its writes, and goes on, so "
-                    + "that this part commits without the rest.",
-            "Rethrow the exception, call `setRollbackOnly()`, or catch it outside the transaction. If the part is "
-                    + "meant to commit, accept the risk for the method's name."),
-    /** {@code independent-write} */
-    INDEPENDENT_WRITE(
-            "A method with the propagation `REQUIRES_NEW` or `NOT_SUPPORTED` writes while its caller's transaction "
-                    + "is suspended, so that the write survives the caller's rollback.",
-            "Let the method join the transaction. If the write is meant to survive, as that of an audit log is, "
-                    + "accept the risk for the method's name."),
-    /** {@code partial-commit} */
-    PARTIAL_COMMIT(
-            "A web request, an `@Async` or `@Scheduled` method, or a transaction with its callbacks has committed a "
-                    + "part of its work and has then failed, so that the rest is missing.",
-            "Check the data, and do all the work in one `@Transactional` method. Send work that has to follow the "
-                    + "commit through the outbox. If a method is meant to commit by itself, accept the risk for its name."),
     /** {@code unfinished-transaction} */
     UNFINISHED_TRANSACTION(
             "Code has begun a transaction and has not ended it, so that its writes are rolled back although it may "
@@ -80,23 +42,11 @@ public enum RiskKind {
             "Commit or roll back on every path, best with `@Transactional` or a `TransactionTemplate`."),
     // Work outside the transaction
 
-    /** {@code work-on-other-thread} */
-    WORK_ON_OTHER_THREAD(
-            "A transaction has handed work to another thread, whose writes commit by themselves and survive a "
-                    + "rollback.",
-            "Do the work on the transaction's thread, or start it after the commit."),
     /** {@code connection-outside-transaction} */
     CONNECTION_OUTSIDE_TRANSACTION(
-            "A thread that has a transaction writes through a connection or session that is not part of it, so "
-                    + "that the write survives a rollback.",
-            "Take connections and sessions after the transaction has begun, and from data sources that Nemcon "
-                    + "manages."),
-    /** {@code unmanaged-connection} */
-    UNMANAGED_CONNECTION(
-            "A class of the application uses `DriverManager`, or a data source that is no bean, so that its writes "
-                    + "commit by themselves and survive a rollback.",
-            "Declare the data source as a bean, and inject it. If the class only reads, accept the risk for its "
-                    + "name."),
+            "A thread that has a transaction or a distributed lock writes through a connection or session that Nemcon "
+                    + "cannot make part of a transaction, so that the write survives a rollback or the loss of the lock.",
+            "Begin Nemcon's transaction first, and take connections and sessions inside it."),
     /** {@code foreign-transaction} */
     FOREIGN_TRANSACTION(
             "The thread's transaction belongs to another transaction manager, such as an application server's, so"
@@ -107,15 +57,10 @@ public enum RiskKind {
             "Code has called `commit()` on a connection of a transaction and has ignored the refusal, so that"
                     + " it does not know that its work commits later.",
             "Let that code join the transaction, or call it before or after the transaction."),
-    /** {@code unguarded-write} */
-    UNGUARDED_WRITE(
-            "A thread that holds a distributed lock writes without a transaction, so that the write goes through "
-                    + "even if the lock has been lost.",
-            "Write in a transaction, or let the database check the lock's fencing token."),
     /** {@code lock-released-early} */
     LOCK_RELEASED_EARLY(
-            "A lock ends before the write that it guards has committed, so that its next holder reads old "
-                    + "data and an update is lost.",
+            "A method writes under a Java lock, but its commit has moved to the end of a listener's or caller's "
+                    + "transaction, so that the lock's next holder reads old data and an update is lost.",
             "Replace the lock with `@TransactionLock` or `LockingTransaction.lock`, which lasts until the commit."),
     // Statements
 
@@ -130,28 +75,11 @@ public enum RiskKind {
                     + "rollback leaves the work before it.",
             "Run such statements outside transactions, or use two-phase mode, in which the database refuses "
                     + "them."),
-    /** {@code unchecked-error} */
-    UNCHECKED_ERROR(
-            "A transaction commits after a statement has failed, and Nemcon cannot check that the database has "
-                    + "kept the earlier work.",
-            "Roll back after an error, or use a database and driver for which Nemcon has an adapter."),
-    /** {@code ignored-failed-write} */
-    IGNORED_FAILED_WRITE(
-            "A transaction commits although one of its writes has failed, for another reason than a duplicate key, and "
-                    + "was not repeated, so that this part of its work is missing.",
-            "Let the exception roll the transaction back. If the write is optional, put it into a `NESTED` "
-                    + "transaction or behind a savepoint."),
-    /** {@code lost-update} */
-    LOST_UPDATE(
-            "A transaction has read a table without a lock, and overwrites a row that another transaction has changed "
-                    + "since, so that this change is lost.",
-            "Read with `SELECT ... FOR UPDATE`, use a version column, or compute the value in the `UPDATE`. If the last "
-                    + "write is meant to win, accept the risk for the table."),
     /** {@code uncaptured-routine} */
     UNCAPTURED_ROUTINE(
-            "In undo mode a routine, trigger or view can write to tables that have no undo log, so that those "
-                    + "writes survive a rollback.",
-            "Install the undo log for those tables, or use two-phase mode."),
+            "In undo mode a routine, trigger or view writes to tables that have no undo log, so that those writes "
+                    + "survive a rollback.",
+            "Write to those tables through a data source of their own, or use two-phase mode."),
     // The ledger and recovery
 
     /** {@code shared-embedded-ledger} */
@@ -176,8 +104,7 @@ public enum RiskKind {
             "Put the folder on a persistent volume, or use a group."),
     /** {@code changed-group} */
     CHANGED_GROUP(
-            "The nodes now belong to another group, which does not know the earlier transactions and may give out"
-                    + " lower fencing tokens.",
+            "The nodes now belong to another group, which does not know the earlier transactions and locks.",
             "Find out with `nemcon status --check` why the group was founded anew, and then restart the "
                     + "application."),
     /** {@code resource-without-agent} */
@@ -260,28 +187,13 @@ public enum RiskKind {
             "Two processes of one transaction use the same database, each with its own connection, so that an"
                     + " `UPDATE` of one misses a row that the other has inserted.",
             "Give each service a database of its own, or do the work in one service."),
-    /** {@code older-release} */
-    OLDER_RELEASE(
-            "A service or group of an earlier release takes part, which cannot refuse a repeated call or passes "
-                    + "locks on early.",
-            "Upgrade the nodes first, and then all applications."),
     /** {@code thread-lock-in-service} */
     THREAD_LOCK_IN_SERVICE(
             "A service writes in a caller's transaction under a lock that its thread holds, and the commit does "
                     + "not depend on that lock.",
             "Take the lock for the transaction, with `LockingTransaction.lock` or `@TransactionLock`."),
-    /** {@code joined-persistence-context} */
-    JOINED_PERSISTENCE_CONTEXT(
-            "A service with JPA has not said how entity managers take part in a caller's transaction, so that"
-                    + " changes of entities outside `@Transactional` methods can be lost.",
-            "Set `nemcon.services.persistence-context`."),
     // Messages
 
-    /** {@code broker-without-xa} */
-    BROKER_WITHOUT_XA(
-            "A transaction uses Kafka, RabbitMQ or a JMS connection factory without XA, so that a message is "
-                    + "sent although the transaction rolls back, or is lost although it commits.",
-            "Send through the outbox, or use the broker's XA connection factory."),
     /** {@code listener-outside-transaction} */
     LISTENER_OUTSIDE_TRANSACTION(
             "A listener receives its messages outside the transaction, so that a failure loses a message or "
@@ -329,7 +241,6 @@ public enum RiskKind {
             case EPHEMERAL_LEDGER,
                     IN_MEMORY_LEDGER,
                     MISSING_COMMIT_MARKERS,
-                    PARTIAL_COMMIT,
                     RESOURCE_WITHOUT_AGENT,
                     UNFINISHED_TRANSACTION,
                     UNNOTICED_RESTORE,

@@ -8,6 +8,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.risk.Risk;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
@@ -45,7 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A Java lock around a method that commits with the transaction of a calling service, or of another manager. */
 class MovedCommitsTest {
-    private static final String KEY = "lock-released-early:" + Accounts.class.getName() + ".book";
+    private static final String KEY = RiskKind.LOCK_RELEASED_EARLY.id() + ":" + Accounts.class.getName() + ".book";
 
     static class Accounts {
         @Autowired
