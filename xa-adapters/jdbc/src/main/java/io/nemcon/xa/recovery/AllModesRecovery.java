@@ -21,6 +21,7 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.failover.AgentsCounters;
 import io.nemcon.xa.failover.PrimaryServer;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -270,7 +271,8 @@ public final class AllModesRecovery
 
     @Override
     public OtherLedgers otherLedgers() {
-        return new LedgerSigns(configured);
+        AdapterSettings settings = configured.settings();
+        return new LedgerSigns(settings, configured::withConnection, settings::connect);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.nemcon.xa.recovery;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.core.id.GroupId;
+import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.Connection;
@@ -11,12 +13,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the signs of a ledger as session locks, in any mode. */
-final class LedgerSigns implements OtherLedgers {
+public final class LedgerSigns implements OtherLedgers {
 
-    /** Matches the URLs of databases that other processes can use at the same time. */
-    private static final Pattern SERVER = Pattern.compile("//|@|AUTO_SERVER=TRUE", Pattern.CASE_INSENSITIVE);
+    /** Matches the URLs of databases that only one process can open. */
+    private static final Pattern IN_PROCESS =
+            Pattern.compile("(?is)jdbc:(h2|derby|hsqldb|sqlite):(?!.*(//|AUTO_SERVER=TRUE)).*");
 
-    private final ModeRecovery agent;
+    private final String url;
+    private final AgentsDecisions.Runner agent;
     private final SharedConnection claims;
 
     private volatile @Nullable LedgerLocks locks;
@@ -28,10 +32,10 @@ final class LedgerSigns implements OtherLedgers {
         boolean findsOther(LedgerLocks locks) throws SQLException;
     }
 
-    LedgerSigns(ModeRecovery agent) {
-        AdapterSettings settings = agent.settings();
+    public LedgerSigns(AdapterSettings settings, AgentsDecisions.Runner agent, Door connectionFactory) {
+        this.url = settings.url();
         this.agent = agent;
-        this.claims = new SharedConnection(settings::connect, settings.verifyTimeout());
+        this.claims = new SharedConnection(connectionFactory, settings.verifyTimeout());
     }
 
     @Override
@@ -41,7 +45,7 @@ final class LedgerSigns implements OtherLedgers {
             return known;
         }
         try {
-            return agent.withConnection(connection -> look(connection, usable -> {
+            return agent.run(connection -> look(connection, usable -> {
                 usable.take(connection, name, own);
                 return usable.isHeldByOther(connection, name, own);
             }));
@@ -87,9 +91,15 @@ final class LedgerSigns implements OtherLedgers {
             locks = known;
         }
         if (known == null) {
-            Sighting answer = SERVER.matcher(agent.settings().url()).find()
-                    ? new Sighting(false, "Nemcon cannot see other ledgers in this kind of database")
-                    : Sighting.NONE;
+            Sighting answer = IN_PROCESS
+                            .matcher(
+                                    url.isEmpty()
+                                            ? String.valueOf(
+                                                    connection.getMetaData().getURL())
+                                            : url)
+                            .matches()
+                    ? Sighting.NONE
+                    : new Sighting(false, "Nemcon cannot see other ledgers in this kind of database");
             withoutLocks = answer;
             return answer;
         }

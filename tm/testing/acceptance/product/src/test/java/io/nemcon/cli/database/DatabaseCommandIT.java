@@ -131,6 +131,9 @@ class DatabaseCommandIT {
             orders.execute(ScheduleDialect.of(connection.getMetaData().getDatabaseProductName())
                     .create());
         }
+        if (orders.kind() == Kind.POSTGRESQL) {
+            orders.execute("CREATE SCHEMA nemcon_ledger"); // as earlier releases have left it
+        }
         String outbox = (orders.kind() == Kind.POSTGRESQL ? "nemcon_messages." : "") + "nemcon_outbox";
         installUndoLog(orders, "account", "entry", "scheduled_once", outbox);
         replayALostBranch(orders);
