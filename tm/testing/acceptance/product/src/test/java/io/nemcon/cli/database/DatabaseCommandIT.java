@@ -131,8 +131,11 @@ class DatabaseCommandIT {
             orders.execute(ScheduleDialect.of(connection.getMetaData().getDatabaseProductName())
                     .create());
         }
-        if (orders.kind() == Kind.POSTGRESQL) {
-            orders.execute("CREATE SCHEMA nemcon_ledger"); // as earlier releases have left it
+        if (!orders.kind().isInnoDb()) { // An embedded ledger of an earlier release has left these.
+            orders.execute(
+                    orders.kind() == Kind.POSTGRESQL
+                            ? "CREATE SCHEMA nemcon_ledger"
+                            : "CREATE CONSTANT PUBLIC.NEMCON_LEDGER VALUE '0123456789abcdef'");
         }
         String outbox = (orders.kind() == Kind.POSTGRESQL ? "nemcon_messages." : "") + "nemcon_outbox";
         installUndoLog(orders, "account", "entry", "scheduled_once", outbox);
