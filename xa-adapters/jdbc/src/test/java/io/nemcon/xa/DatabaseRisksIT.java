@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
@@ -116,13 +117,13 @@ class DatabaseRisksIT {
         try (Nemcon nemcon = openBesideOther(RiskPolicy.REFUSE);
                 NemconDataSource orders = setUp.apply(orders(nemcon)).build()) {
             assertThat(PlainSql.number(orders, "select 1")).isOne();
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
         }
     }
 
     private static void awaitNote(Nemcon nemcon, RiskKind kind, String detail) {
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(nemcon.risks().list()).anySatisfy(risk -> {
+                .untilAsserted(() -> assertThat(ListedRisks.of(nemcon)).anySatisfy(risk -> {
                     assertThat(risk.key()).isEqualTo(kind.id() + ":orders");
                     assertThat(risk.status()).isEqualTo(Risk.Status.NOTE);
                     assertThat(risk.detail()).contains(detail);
@@ -257,7 +258,7 @@ class DatabaseRisksIT {
         assertThatThrownBy(() -> orders(nemcon).url(url).build()).isInstanceOf(RiskRefusedException.class);
         fix.close();
         insertInBoth(nemcon, keep(orders(nemcon).url(url).build()), stock, 1);
-        assertThat(nemcon.risks().list()).isEmpty();
+        assertThat(ListedRisks.of(nemcon)).isEmpty();
     }
 
     @Test
@@ -277,7 +278,7 @@ class DatabaseRisksIT {
         crashed.setURL("jdbc:h2:" + folder.resolve("crashed"));
         assertThat(PlainSql.number(crashed, "select count(*) from item")).isOne();
         assertThat(PlainSql.text(orders, delay)).isEqualTo("0");
-        assertThat(nemcon.risks().list()).isEmpty();
+        assertThat(ListedRisks.of(nemcon)).isEmpty();
     }
 
     @Test
@@ -298,10 +299,10 @@ class DatabaseRisksIT {
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         assertThatThrownBy(() -> orders(nemcon).url(url + ";IFEXISTS=TRUE").build())
                 .isInstanceOf(SQLException.class);
-        assertThat(nemcon.risks().list()).extracting(Risk::status).containsExactly(Risk.Status.NOT_CHECKED);
+        assertThat(ListedRisks.of(nemcon)).extracting(Risk::status).containsExactly(Risk.Status.NOT_CHECKED);
 
         keep(orders(nemcon).url(url).build());
-        assertThat(nemcon.risks().list()).isEmpty();
+        assertThat(ListedRisks.of(nemcon)).isEmpty();
     }
 
     @Test
@@ -313,7 +314,7 @@ class DatabaseRisksIT {
         assertThatThrownBy(() -> orders(nemcon).url(unforced).build()).hasMessageContaining("registered already");
 
         insertInBoth(nemcon, orders, stock(nemcon), 1);
-        assertThat(nemcon.risks().list()).isEmpty();
+        assertThat(ListedRisks.of(nemcon)).isEmpty();
     }
 
     @Test
@@ -334,7 +335,7 @@ class DatabaseRisksIT {
         AtomicInteger ids = new AtomicInteger();
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             insertInBoth(nemcon, orders, stock, ids.incrementAndGet());
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
         });
     }
 
@@ -351,7 +352,7 @@ class DatabaseRisksIT {
         assertThat(PlainSql.number(orders, "select count(*) from pg_tables where tablename = 'nemcon_decision'"))
                 .isZero();
         assertThat(PlainSql.number(orders, "select count(*) from item")).isOne();
-        assertThat(nemcon.risks().list()).isEmpty();
+        assertThat(ListedRisks.of(nemcon)).isEmpty();
     }
 
     @Test
@@ -404,7 +405,7 @@ class DatabaseRisksIT {
                         .preferTwoPhase(reason -> {})
                         .build())
                 .isInstanceOf(RiskRefusedException.class);
-        assertThat(nemcon.risks().list()).extracting(Risk::kind).containsExactly(RiskKind.UNFORCED_COMMITS);
+        assertThat(ListedRisks.of(nemcon)).extracting(Risk::kind).containsExactly(RiskKind.UNFORCED_COMMITS);
         await().until(() -> TestPostgres.selectValue(
                         url,
                         "select count(*) from pg_stat_activity where datname = current_database() and backend_type = 'client backend'")
@@ -425,7 +426,7 @@ class DatabaseRisksIT {
                 NemconDataSource orders =
                         orders(nemcon).url(url.replace("user=root", "user=app")).build()) {
             assertThat(PlainSql.number(orders, "select 1")).isOne();
-            assertThat(nemcon.risks().list())
+            assertThat(ListedRisks.of(nemcon))
                     .extracting(Risk::kind, Risk::status)
                     .containsExactly(tuple(RiskKind.UNSAFE_REPLICATION, Risk.Status.NOT_CHECKED));
         }
@@ -497,7 +498,7 @@ class DatabaseRisksIT {
                 .url(url.replace("/" + DATABASE, ",localhost:" + down.port() + "/" + DATABASE))
                 .build());
 
-        assertThat(nemcon.risks().list()).singleElement().satisfies(risk -> {
+        assertThat(ListedRisks.of(nemcon)).singleElement().satisfies(risk -> {
             assertThat(risk.key()).isEqualTo("several-servers:orders");
             assertThat(risk.status()).isEqualTo(Risk.Status.NOT_CHECKED);
         });
@@ -534,7 +535,7 @@ class DatabaseRisksIT {
         TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 2");
 
         await().atMost(Duration.ofMinutes(2)).until(() -> countRefused(nemcon, other, sources) == sources.size());
-        assertThat(nemcon.risks().list())
+        assertThat(ListedRisks.of(nemcon))
                 .extracting(Risk::key)
                 .contains(
                         "several-servers:listed",
@@ -544,7 +545,7 @@ class DatabaseRisksIT {
 
         restore.close();
         await().atMost(Duration.ofMinutes(1)).until(() -> countRefused(nemcon, other, sources) == 2);
-        assertThat(nemcon.risks().list()).extracting(Risk::subject).doesNotContain("orders", "stock");
+        assertThat(ListedRisks.of(nemcon)).extracting(Risk::subject).doesNotContain("orders", "stock");
     }
 
     /** Uses each source in a transaction with a second database. */
@@ -621,7 +622,7 @@ class DatabaseRisksIT {
             proxy.toClient().flipAfter(5 + version.length() + 2);
             source.unwrap(HikariDataSource.class).evictConnection(old);
             assertThat(countRefused(nemcon, other, List.of(source))).isOne();
-            assertThat(nemcon.risks().list()).extracting(Risk::key).contains("database-proxy:" + source.name());
+            assertThat(ListedRisks.of(nemcon)).extracting(Risk::key).contains("database-proxy:" + source.name());
         });
     }
 }

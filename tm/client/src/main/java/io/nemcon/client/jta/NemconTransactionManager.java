@@ -98,7 +98,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 workers,
                 threadTransactions,
                 threadLocks,
-                new MissingRecoveryAgentWarning(host, sessions, workers, risks),
+                new MissingRecoveryAgentWarning(sessions, workers, risks),
                 config,
                 metrics,
                 new Warnings(),

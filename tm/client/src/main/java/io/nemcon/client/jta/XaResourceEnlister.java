@@ -4,7 +4,6 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.branch.NamedXaResource;
 import io.nemcon.client.branch.OnePhaseOnly;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.host.Host;
@@ -107,7 +106,7 @@ final class XaResourceEnlister {
 
     private void startBranch(XAResource resource, ResourceName name, BranchContext context)
             throws XAException, SQLException {
-        requireRecoveryAgent(resource, name, context);
+        checkRecoveryAgent(resource, name);
         @Nullable XAException[] thrown = new XAException[1];
         try {
             branches.enlist(
@@ -132,16 +131,9 @@ final class XaResourceEnlister {
     }
 
     /** A resource that cannot prepare leaves nothing in doubt. */
-    private void requireRecoveryAgent(XAResource resource, ResourceName name, BranchContext context)
-            throws SQLException {
-        if (resource instanceof OnePhaseOnly || (resource instanceof NamedXa named && named.onePhaseOnly())) {
-            return;
-        }
-        try {
-            missingAgentWarning.beforeEnlistment(name, resource, context.millisLeft());
-        } catch (RiskRefusedException refused) {
-            context.setRollbackOnly("resource " + name + " is not enlisted", refused);
-            throw new SQLException(refused.getMessage(), refused);
+    private void checkRecoveryAgent(XAResource resource, ResourceName name) {
+        if (!(resource instanceof OnePhaseOnly || (resource instanceof NamedXa named && named.onePhaseOnly()))) {
+            missingAgentWarning.beforeEnlistment(name, resource);
         }
     }
 

@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
@@ -178,7 +179,7 @@ class CallRisksTest {
     }
 
     private static List<String> notChecked(Nemcon nemcon) {
-        return nemcon.risks().list().stream()
+        return ListedRisks.of(nemcon).stream()
                 .filter(risk -> risk.status() == Risk.Status.NOT_CHECKED)
                 .map(Risk::key)
                 .toList();
@@ -191,7 +192,7 @@ class CallRisksTest {
             beginAndWrite(nemcon);
             nemcon.propagation().beginCall().repliedOverHttp("stock:80", "POST", 200, null);
             nemcon.transactionManager().commit();
-            assertThat(nemcon.risks().list())
+            assertThat(ListedRisks.of(nemcon))
                     .filteredOn(risk -> risk.kind() == RiskKind.UNCONFIRMED_CALL)
                     .extracting(Risk::status)
                     .containsExactly(Risk.Status.NOT_CHECKED);

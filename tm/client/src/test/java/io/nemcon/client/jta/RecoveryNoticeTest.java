@@ -1,30 +1,26 @@
 package io.nemcon.client.jta;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.client.risk.RiskPolicy;
-import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.SessionCommand;
-import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAResource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -100,64 +96,23 @@ class RecoveryNoticeTest {
                 nemcon.transactionManager().begin();
                 nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("stock", new FakeXa()));
                 nemcon.transactionManager().commit();
-                Awaitility.await().untilAsserted(() -> assertThat(nemcon.risks().list())
-                        .extracting(Risk::key)
-                        .containsExactly("resource-without-agent:stock"));
+                Awaitility.await().untilAsserted(() -> assertThat(ListedRisks.of(nemcon))
+                        .extracting(Risk::key, Risk::status)
+                        .containsExactly(tuple(RiskKind.RESOURCE_WITHOUT_AGENT.id() + ":stock", Risk.Status.NOTE)));
             }
-        }
-    }
-
-    private static Nemcon refusing(Path folder) {
-        return Nemcon.open(NemconConfig.embedded(folder).risks(RiskPolicy.REFUSE));
-    }
-
-    @Test
-    void refusedResourceIsNotStartedAndItsTransactionRollsBack(@TempDir Path folder) throws Exception {
-        FakeXa resource = new FakeXa();
-        try (Nemcon nemcon = refusing(folder)) {
-            TransactionManager transactions = nemcon.transactionManager();
-            transactions.begin();
-            assertThatThrownBy(() -> transactions.getTransaction().enlistResource(new NamedXa("mails", resource)))
-                    .isInstanceOf(RollbackException.class)
-                    .hasRootCauseInstanceOf(RiskRefusedException.class);
-            assertThatThrownBy(transactions::commit).isInstanceOf(RollbackException.class);
-            assertThat(resource.calls).isEmpty();
-            assertThat(nemcon.risks().list())
-                    .extracting(Risk::key)
-                    .containsExactly(RiskKind.RESOURCE_WITHOUT_AGENT.id() + ":mails");
         }
     }
 
     @Test
     void agentThatHasNotYetReachedTheGroupIsNoRisk(@TempDir Path folder) throws Exception {
-        try (Nemcon nemcon = refusing(folder)) {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder))) {
             TransactionManager transactions = nemcon.transactionManager();
             nemcon.agentPort().recovers(new ResourceName("mails"), true);
             transactions.begin();
             transactions.getTransaction().enlistResource(new NamedXa("mails", new FakeXa()));
             transactions.commit();
 
-            assertThat(nemcon.risks().list()).isEmpty();
-        }
-    }
-
-    @Test
-    void agentThatRegistersWhileTheEnlistmentWaitsIsNoRisk(@TempDir Path folder) throws Exception {
-        try (Nemcon nemcon = refusing(folder)) {
-            TransactionManager transactions = nemcon.transactionManager();
-            transactions.begin();
-            Thread enlisting = Thread.currentThread();
-            CompletableFuture<?> agent = CompletableFuture.runAsync(() -> {
-                Awaitility.await()
-                        .until(() -> Arrays.toString(enlisting.getStackTrace()).contains("awaitAgent"));
-                nemcon.agentPort()
-                        .request(new SessionCommand.RegisterAgent(new ResourceName("mails"), 1))
-                        .join();
-            });
-            transactions.getTransaction().enlistResource(new NamedXa("mails", new FakeXa()));
-            transactions.commit();
-            agent.join();
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
         }
     }
 }

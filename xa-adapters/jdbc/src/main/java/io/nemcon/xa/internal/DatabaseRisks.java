@@ -89,7 +89,7 @@ public final class DatabaseRisks {
             } else if (one.verdict() == Finding.Verdict.SKIPPED) {
                 notChecked(kind, one.words());
             } else {
-                details.merge(kind, one.wordsAndFix(), (first, second) -> first + ". Also, " + second);
+                details.merge(kind, one.wordsAndFix(), (first, second) -> first + "; also, " + second);
             }
         }
         details.forEach(this::report);

@@ -332,7 +332,7 @@ final class MariaDbUndoLog implements UndoLog {
                 if (!limitations.isEmpty()) {
                     risks.report(
                             RiskKind.OUTDATED_TABLES,
-                            String.join(". Also, ", limitations) + "; " + FIX + " --grant-to " + user);
+                            String.join("; also, ", limitations) + "; " + FIX + " --grant-to " + user);
                 }
             }
             String written = row.getMetaData().getColumnCount() > 4 ? row.getString(4) : null;
@@ -363,13 +363,12 @@ final class MariaDbUndoLog implements UndoLog {
     static List<String> limitations(Connection connection) throws SQLException {
         List<String> found = new ArrayList<>();
         if (!hasRow(connection, MariaDbUndoSchema.HAS_RECORD_INTENT)) {
-            found.add("the undo log lacks the procedure nemcon_record_intent, or this user may not call it. If a"
-                    + " stored procedure commits and the application is then killed, that work is neither"
-                    + " undone nor reported. Until it is upgraded, the undo log may also be written on a former"
-                    + " primary after a switchover");
+            found.add("the undo log lacks the procedure nemcon_record_intent, or this user may not call it, so"
+                    + " that a procedure's commit before a kill is neither undone nor reported, and the log may be"
+                    + " written on a former primary after a switchover");
         }
         if (hasRow(connection, MariaDbUndoSchema.LOSES_NOTIFICATIONS)) {
-            found.add("the undo log was installed by an earlier release. A writer that waits for a transaction can"
+            found.add("the undo log was installed by an earlier release, so a writer that waits for a transaction can"
                     + " miss its end, and then delays its undo until innodb_lock_wait_timeout");
         }
         return found;

@@ -78,7 +78,7 @@ public final class UndoExaminee implements Examinee {
                             : Finding.risk(
                                     RiskKind.OUTDATED_TABLES,
                                     UNDO_LOG_CHECK_NAME,
-                                    String.join(". Also, ", missing),
+                                    String.join("; also, ", missing),
                                     UndoCommandLine.addressed(UndoCommandLine.INSTALL, settings.url()) + " --grant-to "
                                             + settings.userInWords()));
         } catch (SQLException e) {

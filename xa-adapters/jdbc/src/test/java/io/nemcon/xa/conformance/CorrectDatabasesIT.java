@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskPolicy;
@@ -86,7 +87,7 @@ class CorrectDatabasesIT {
 
             assertThat(PlainSql.number(orders, "select balance from account where id = 1"))
                     .isEqualTo(-1);
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
             assertThat(log.list).noneMatch(event -> event.getLevel().isGreaterOrEqual(Level.WARN));
         }
     }

@@ -4,6 +4,7 @@ import static io.nemcon.xa.conformance.ContractCase.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskPolicy;
@@ -230,7 +231,7 @@ class DatabasePagesIT {
             assertThat(PlainSql.number(orders, "SELECT count(*) FROM item")).isOne();
             String counter = (server instanceof PostgresServer ? "nemcon_tx." : "") + "nemcon_counter";
             eventually().ignoreExceptions().until(() -> PlainSql.number(orders, "SELECT count(*) FROM " + counter) > 0);
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
@@ -106,7 +107,7 @@ class PostgresRisksIT {
                 NemconDataSource orders = orders(nemcon, urlWith("localhost:" + server.port()), Mode.TWO_PHASE)) {
             insert(nemcon, orders);
 
-            assertThat(nemcon.risks().list()).isEmpty();
+            assertThat(ListedRisks.of(nemcon)).isEmpty();
         }
     }
 
@@ -120,7 +121,7 @@ class PostgresRisksIT {
                 NemconDataSource orders = orders(nemcon, urlWith("127.0.0.1:" + port), Mode.LOCAL)) {
             insert(nemcon, orders);
 
-            assertThat(nemcon.risks().list())
+            assertThat(ListedRisks.of(nemcon))
                     .extracting(Risk::kind, Risk::status)
                     .containsExactlyInAnyOrder(
                             tuple(RiskKind.SEVERAL_SERVERS, Status.NOT_CHECKED),
@@ -135,7 +136,7 @@ class PostgresRisksIT {
                 NemconDataSource orders = orders(nemcon, url, Mode.LOCAL)) {
             insert(nemcon, orders);
 
-            assertThat(nemcon.risks().list())
+            assertThat(ListedRisks.of(nemcon))
                     .extracting(Risk::kind, Risk::status)
                     .containsExactly(tuple(RiskKind.UNSAFE_LAST_RESOURCE, Status.NOT_CHECKED));
         }
@@ -158,7 +159,7 @@ class PostgresRisksIT {
                         .build()) {
             insert(nemcon, orders);
 
-            assertThat(nemcon.risks().list())
+            assertThat(ListedRisks.of(nemcon))
                     .extracting(Risk::kind, Risk::status)
                     .containsExactly(tuple(RiskKind.UNCAPTURED_ROUTINE, Status.NOT_CHECKED));
         }
@@ -189,7 +190,7 @@ class PostgresRisksIT {
                         .ignoreExceptions()
                         .untilAsserted(() -> insert(nemcon, source, stock));
             }
-            assertThat(nemcon.risks().list()).extracting(Risk::kind).doesNotContain(RiskKind.UNFORCED_COMMITS);
+            assertThat(ListedRisks.of(nemcon)).extracting(Risk::kind).doesNotContain(RiskKind.UNFORCED_COMMITS);
         }
     }
 
