@@ -12,17 +12,15 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Risks in the health details and in the metrics. */
 class RiskObservationTest {
 
-    private static final RiskKind KIND = RiskKind.UNFORCED_COMMITS;
+    private static final RiskKind KIND = RiskKind.SEVERAL_SERVERS;
 
     private final ClientHealth health = new ClientHealth();
     private final MeterRegistry meters = new SimpleMeterRegistry();
@@ -30,8 +28,8 @@ class RiskObservationTest {
     private Nemcon nemcon;
 
     @BeforeEach
-    void open(@TempDir Path folder) {
-        nemcon = Nemcon.open(NemconConfig.embedded(folder).metrics(health));
+    void open() {
+        nemcon = Nemcon.open(NemconConfig.inMemory().metrics(health));
         new TransactionMeters(() -> nemcon).bindTo(meters);
     }
 
@@ -51,7 +49,7 @@ class RiskObservationTest {
 
     @Test
     void aRiskIsADetailThatLeavesTheApplicationUp() {
-        RiskRegistry.of(nemcon.risks()).report(KIND, "orders", "fsync is off");
+        RiskRegistry.of(nemcon.risks()).report(KIND, "orders", "two servers accept writes");
 
         assertThat(health.isUp()).isTrue();
         assertThat(health.details(nemcon).get("risks"))
@@ -59,24 +57,25 @@ class RiskObservationTest {
                 .singleElement(MAP)
                 .containsEntry("id", KIND.id())
                 .containsEntry("subject", "orders")
-                .containsEntry("status", "open")
-                .hasEntrySatisfying(
-                        "message", message -> assertThat(message).asString().contains("fsync is off", KIND.remedy()));
+                .containsEntry("status", "refused")
+                .hasEntrySatisfying("message", message -> assertThat(message)
+                        .asString()
+                        .contains("two servers accept writes", "Name one writable server"));
     }
 
     @Test
     void theGaugeCountsRisksByIdAndStatusUntilTheyAreWithdrawn() {
         RiskRegistry risks = RiskRegistry.of(nemcon.risks());
-        risks.report(KIND, "orders", "fsync is off");
-        risks.report(KIND, "stock", "fsync is off");
+        risks.report(KIND, "orders", "two servers accept writes");
+        risks.report(KIND, "stock", "two servers accept writes");
         risks.notChecked(KIND, "billing", "a privilege is missing");
 
-        assertThat(List.of(count("open"), count("not-checked"), count("refused")))
+        assertThat(List.of(count("refused"), count("not-checked"), count("open")))
                 .containsExactly(2.0, 1.0, 0.0);
 
         risks.withdraw(KIND, "stock");
 
-        assertThat(count("open")).isEqualTo(1);
+        assertThat(count("refused")).isEqualTo(1);
     }
 
     private double count(String status) {
