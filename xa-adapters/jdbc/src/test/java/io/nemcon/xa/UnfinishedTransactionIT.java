@@ -3,6 +3,7 @@ package io.nemcon.xa;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.client.ListedRisks;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskKind;
@@ -37,8 +38,8 @@ class UnfinishedTransactionIT {
             String leftOpen = transactions.getTransaction().toString();
 
             await().atMost(Duration.ofMinutes(2))
-                    .until(() -> !nemcon.risks().needingAttention().isEmpty());
-            assertThat(nemcon.risks().needingAttention()).singleElement().satisfies(risk -> {
+                    .until(() -> !ListedRisks.of(nemcon).isEmpty());
+            assertThat(ListedRisks.of(nemcon)).singleElement().satisfies(risk -> {
                 assertThat(risk.kind()).isEqualTo(RiskKind.UNFINISHED_TRANSACTION);
                 assertThat(risk.detail()).contains(leftOpen);
             });

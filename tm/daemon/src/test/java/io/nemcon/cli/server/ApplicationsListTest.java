@@ -104,14 +104,14 @@ class ApplicationsListTest {
 
             ApplicationRisk unchecked = new ApplicationRisk("unforced-commits", "orders", "not-checked");
             ApplicationRisk accepted = new ApplicationRisk("undeclared-service", "mail", "accepted");
-            awaitRisks("mailer", new ApplicationRisk("own-transaction-managers", null, "open"), unchecked, accepted);
+            awaitRisks("mailer", new ApplicationRisk("own-transaction-managers", null, "refused"), unchecked, accepted);
             risks.withdraw(RiskKind.OWN_TRANSACTION_MANAGERS, "");
             awaitRisks("mailer", unchecked, accepted);
         }
     }
 
     @Test
-    void risksBeyondTheLimitAreCountedAndDoNotHideAnOpenOne() {
+    void risksBeyondTheLimitAreCountedAndDoNotHideARefusedOne() {
         try (Nemcon crawler = open("crawler")) {
             RiskRegistry risks = RiskRegistry.of(crawler.risks());
 
@@ -124,7 +124,7 @@ class ApplicationsListTest {
                                 assertThat(row.risksOmitted()).isEqualTo(30);
                                 assertThat(row.risks())
                                         .hasSize(20)
-                                        .startsWith(new ApplicationRisk("unforced-commits", "orders", "open"));
+                                        .startsWith(new ApplicationRisk("unforced-commits", "orders", "refused"));
                             }));
         }
     }

@@ -91,6 +91,8 @@ class CrashPointsTest {
             Map.entry("io.nemcon.agent.CounterRow", Set.of("stepAndReportLocked", "report")),
             Map.entry("io.nemcon.agent.CommitsOfOthers", Set.of("countIfDue")),
             Map.entry("io.nemcon.agent.CounterCheck", Set.of("queryCounters")),
+            // It only reads the id of the group, and what it leaves in a database ends with its process.
+            Map.entry("io.nemcon.agent.internal.SoleGroupCheck", Set.of("currentGroup")),
             Map.entry("io.nemcon.agent.RecoverableResource", Set.of("commit", "rollback")),
             Map.entry(
                     "io.nemcon.agent.RecoveryWait",
