@@ -12,7 +12,7 @@ public enum RiskKind {
     OWN_TRANSACTION_MANAGERS(
             "The application has transaction managers of its own, which commit their databases one after the "
                     + "other, so that a failure in between leaves half of the work.",
-            "Set `nemcon.transaction-managers=join`, or `separate` to keep them as they are."),
+            "Set `nemcon.transaction-managers` to `join`, which makes them atomic, or to `separate`."),
     /** {@code dynamic-datasource-transaction} */
     DYNAMIC_DATASOURCE_TRANSACTION(
             "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",
@@ -25,7 +25,7 @@ public enum RiskKind {
     LOCAL_MODE_FALLBACK(
             "A database beside others takes part in local mode because two-phase mode has failed to start, so that a "
                     + "`COMMIT` in a procedure can leave half of a transaction.",
-            "Remove the cause that the message names, or set the database's `mode` to `local`."),
+            "Remove that cause, or set the database's `mode` to `local`."),
     /** {@code unknown-property} */
     UNKNOWN_PROPERTY(
             "A property under `nemcon.` is misspelt, or a pool's schema, isolation, initial SQL or TLS setting has no "
@@ -68,7 +68,7 @@ public enum RiskKind {
     NON_TRANSACTIONAL_TABLE(
             "A transaction writes to a table whose storage engine has no transactions, such as MyISAM, so that "
                     + "the write survives a rollback.",
-            "Convert the table with `ALTER TABLE ... ENGINE=InnoDB`."),
+            "Convert the table to InnoDB."),
     /** {@code implicit-commit} */
     IMPLICIT_COMMIT(
             "A statement or stored procedure can commit the database's local transaction early, so that a later "
@@ -118,7 +118,7 @@ public enum RiskKind {
     UNFORCED_COMMITS(
             "The database does not force commits to disk, so that a crash of its server or machine can lose one "
                     + "half of a transaction.",
-            "Change the setting that the message names."),
+            "Make the server force each commit to disk."),
     /** {@code unsafe-last-resource} */
     UNSAFE_LAST_RESOURCE(
             "A database's own commit decides transactions although a failover can lose that commit, while the "
@@ -128,7 +128,7 @@ public enum RiskKind {
     UNSAFE_REPLICATION(
             "The server's binary log does not carry prepared transactions safely, so that a replica or a recovery"
                     + " from the log can differ from the primary.",
-            "Change the setting that the message names."),
+            "Correct the settings of the server's binary log."),
     /** {@code database-proxy} */
     DATABASE_PROXY(
             "A proxy stands before the database, so that commands of one branch can reach different sessions or "
@@ -143,17 +143,17 @@ public enum RiskKind {
     MISSING_COMMIT_MARKERS(
             "The table for commit markers is missing, so that the outcome of a commit whose reply was lost cannot"
                     + " always be found out.",
-            "Create the table or grant the privileges that the message names."),
+            "Create the table, or grant the missing privileges."),
     /** {@code unnoticed-restore} */
     UNNOTICED_RESTORE(
             "The database has no commit counter or stored id, so that a restore or failover that loses commits "
                     + "can stay unnoticed.",
-            "Create the table or grant the privileges that the message names."),
+            "Create the table, or grant the missing privileges."),
     /** {@code outdated-tables} */
     OUTDATED_TABLES(
             "Nemcon's tables or triggers in the database are those of an earlier release, and lack a safeguard of"
                     + " this one.",
-            "Run the upgrade step that the message names."),
+            "Upgrade those tables."),
     // Services
 
     /** {@code undeclared-service} */

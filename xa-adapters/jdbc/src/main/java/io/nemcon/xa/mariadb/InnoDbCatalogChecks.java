@@ -366,7 +366,7 @@ final class InnoDbCatalogChecks implements CatalogChecks {
 
         private static String describe(String table, Map<String, String> engines) {
             return "The table " + table + " has the engine " + engines.get(table)
-                    + ", so a write to it would survive a rollback";
+                    + ", so a write to it would survive a rollback; to fix it: ALTER TABLE " + table + " ENGINE=InnoDB";
         }
 
         @Override

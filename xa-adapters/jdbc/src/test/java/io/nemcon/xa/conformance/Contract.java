@@ -43,7 +43,7 @@ final class Contract {
     private static final Entry PROCEDURES_MAY_COMMIT = new Entry(
             Status.HOLDS,
             "A commit inside a stored procedure",
-            "A stored procedure [can still commit](../reference/risks.md#implicit-commit), unless `refuse` finds that in"
+            "A stored procedure [can still commit](../reference/risks.md#implicit-commit), unless Nemcon finds that in"
                     + " its text. If the transaction then rolls back, or its one-phase commit is not answered, [an incident reports that](../internals/databases.md#hidden-commits).");
 
     private static final Entry LOCK_WAITS_NOT_VISIBLE = new Entry(
