@@ -3,6 +3,7 @@ package io.nemcon.endtoend.upgrade;
 import io.nemcon.fixtures.process.JvmLaunch;
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -26,6 +27,18 @@ final class Releases {
         }
         return JvmLaunch.SMALL.withClassPath(
                 Files.readAllLines(classPath).stream().map(folder::resolve).toList());
+    }
+
+    /** Returns the launch of the latest release, with the programs of these tests. */
+    static JvmLaunch latestWithTests() throws IOException, URISyntaxException {
+        JvmLaunch release = builtFrom(LATEST);
+        Path tests = Path.of(Releases.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        return release.withClassPath(
+                Stream.concat(release.classPath().stream(), Stream.of(tests)).toList());
     }
 
     /** Returns the launch of the current code, with the jar that an operator adds to convert a RocksDB log. */

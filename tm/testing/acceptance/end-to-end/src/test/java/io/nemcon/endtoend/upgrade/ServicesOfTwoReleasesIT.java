@@ -19,7 +19,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,20 +41,11 @@ class ServicesOfTwoReleasesIT {
 
     @Test
     void transactionsSpanThisReleaseAndTheLatestOne() throws Exception {
-        JvmLaunch release = Releases.builtFrom(Releases.LATEST);
         database = teardown.add(PostgresServer.builder()
                 .setting("max_prepared_transactions", "20")
                 .start());
         group = teardown.add(TmGroup.start(folder, 1));
-        Path testClasses = Path.of(CountingService.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        int older = start(
-                "older",
-                release.withClassPath(Stream.concat(release.classPath().stream(), Stream.of(testClasses))
-                        .toList()));
+        int older = start("older", Releases.latestWithTests());
         int newer = start("newer", JvmLaunch.SMALL);
 
         assertThat(run(newer + "/" + older + "/?rollback")).isEqualTo(204);
