@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.jdbc.AutoSave;
 
 /**
  * PostgreSQL's timeouts for lost clients, which every role may set. Those of TCP find a machine that has vanished. The
@@ -139,13 +140,25 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
         return support == Support.FULL || support == Support.BETWEEN_STATEMENTS;
     }
 
+    /**
+     * The driver's {@code autosave} is off meanwhile. In an aborted transaction it would answer the error by a rollback
+     * to the savepoint of an earlier statement, whose work would then be missing from the commit.
+     */
     @Override
     public void setForTransaction(Connection connection, long millisLeft) throws SQLException {
-        String sql = isSettable() ? LocalTimeouts.show(connection).forTransaction(millisLeft) : "";
-        if (!sql.isEmpty()) {
-            try (Statement statement = connection.createStatement()) {
+        if (!isSettable()) {
+            return;
+        }
+        PGConnection driver = connection.unwrap(PGConnection.class);
+        AutoSave ofApplication = driver.getAutosave();
+        driver.setAutosave(AutoSave.NEVER);
+        try (Statement statement = connection.createStatement()) {
+            String sql = LocalTimeouts.show(connection).forTransaction(millisLeft);
+            if (!sql.isEmpty()) {
                 statement.execute(sql.substring(1));
             }
+        } finally {
+            driver.setAutosave(ofApplication);
         }
     }
 
