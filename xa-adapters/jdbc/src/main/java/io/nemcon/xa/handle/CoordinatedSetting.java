@@ -21,6 +21,7 @@ public final class CoordinatedSetting {
     private volatile boolean needed;
     private volatile boolean applied;
     private volatile boolean mayStream;
+    private volatile boolean unwrapped;
 
     public CoordinatedSetting(Action action) {
         this.action = action;
@@ -32,9 +33,17 @@ public final class CoordinatedSetting {
         return !applied;
     }
 
-    /** Whether a statement may still be reading its rows, which another command would refuse or load all at once. */
-    boolean mayStream() {
-        return mayStream;
+    /**
+     * Whether the connection may be in the middle of a streamed result or a COPY, which another command would refuse,
+     * wait for, or load all at once.
+     */
+    boolean mayBeOccupied(boolean hasOpenStatements) {
+        return unwrapped || (mayStream && hasOpenStatements);
+    }
+
+    /** Notes that the application can use the driver unobserved. */
+    void onUnwrapped() {
+        unwrapped = true;
     }
 
     void beforeStatement(Statement statement) throws SQLException {

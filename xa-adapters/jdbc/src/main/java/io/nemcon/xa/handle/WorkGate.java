@@ -159,7 +159,7 @@ public final class WorkGate {
         if (wanted == null || !wanted.require()) {
             return;
         }
-        if (!hasWorked || isBusy() || (wanted.mayStream() && openStatements.get() > 0)) {
+        if (!hasWorked || isBusy() || wanted.mayBeOccupied(openStatements.get() > 0)) {
             return;
         }
         try {
@@ -358,6 +358,9 @@ public final class WorkGate {
 
     void unwrapped() {
         keepConnection();
+        if (setting != null) {
+            setting.onUnwrapped();
+        }
         listener.unwrapped();
     }
 

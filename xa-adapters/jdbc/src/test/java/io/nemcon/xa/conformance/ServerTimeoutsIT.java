@@ -17,6 +17,7 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyOut;
 
 /** The server ends the transactions of a lost client, and no other use of a connection is limited by that. */
 @ParameterizedClass
@@ -248,6 +251,22 @@ class ServerTimeoutsIT {
             }
             assertThat(limit(orders)).as("after a streamed query").isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
             transaction.rollback();
+
+            if (combination.product() == Product.POSTGRES) {
+                transaction.begin();
+                PlainSql.number(orders, "select 1");
+                try (Connection handle = orders.getConnection()) {
+                    CopyOut copy =
+                            handle.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (select 1) to stdout");
+                    PlainSql.number(stock, "select 1");
+                    assertThat(copy.readFromCopy())
+                            .asString(StandardCharsets.UTF_8)
+                            .isEqualTo("1\n");
+                    assertThat(copy.readFromCopy()).isNull();
+                }
+                assertThat(limit(orders)).as("after a COPY").isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+                transaction.rollback();
+            }
 
             PlainSql.execute(pool, setLimit(25));
             transaction.begin();
