@@ -168,6 +168,7 @@ class PostgresRisksIT {
     /** The server is asked again only after a minute, so one test covers all modes. */
     @Test
     void commitsThatAreNoLongerForcedAfterTheStartStopCoordinatedTransactionsUntilTheyAre() throws Exception {
+        server.restartWithChangeableFsync();
         Undo.in(url, null, null).installAll();
         try (Nemcon nemcon = open(RiskPolicy.REFUSE);
                 NemconDataSource twoPhase = named(nemcon, Mode.TWO_PHASE);
