@@ -154,14 +154,14 @@ class ChecksIT {
             awaitStatus(
                     "Nothing is wrong.",
                     "APPLICATION PROCESSES STATUS RISK",
-                    "web 2 open unforced-commits:orders?[2J?",
+                    "web 2 refused unforced-commits:orders?[2J?",
                     "shop 1 - not reported",
                     "mailer 1 - no risks found");
             assertThat(mailer.risks().list()).isEmpty();
             assertThat(run("status", "--check", "--output", "json")).isZero();
             assertThat(said)
                     .contains(
-                            "\"risks\":[{\"id\":\"unforced-commits\",\"subject\":\"orders?[2J?\",\"status\":\"open\"}]")
+                            "\"risks\":[{\"id\":\"unforced-commits\",\"subject\":\"orders?[2J?\",\"status\":\"refused\"}]")
                     .contains("\"risks\":null", "\"risks\":[]");
         }
     }
@@ -182,7 +182,7 @@ class ChecksIT {
 
             RiskRegistry.of(web.risks()).report(RiskKind.UNFORCED_COMMITS, "orders", "fsync is off");
 
-            awaitStatus("web 1 open unforced-commits:orders");
+            awaitStatus("web 1 refused unforced-commits:orders");
             assertThat(busy).isFalse();
         }
     }
