@@ -189,7 +189,7 @@ class ConsoleIT {
         risks.report(RiskKind.UNDECLARED_SERVICE, MARKUP, "it was called");
         risks.notChecked(RiskKind.UNFORCED_COMMITS, longSubject, "no privilege");
         try {
-            browser.see("1 open", "undeclared-service", "Not checked");
+            browser.see("1 refused", "undeclared-service", "Not checked");
 
             assertThat(browser.texts("td[data-name=Subject]")).contains(MARKUP, longSubject);
             assertThat(browser.count("img")).isZero();

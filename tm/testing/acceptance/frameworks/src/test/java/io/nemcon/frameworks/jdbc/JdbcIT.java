@@ -239,17 +239,17 @@ class JdbcIT {
     }
 
     @Test
-    void aConnectionFromBeforeBeginStaysOutsideOfTheTransaction() throws Exception {
+    void aConnectionFromBeforeBeginReadsOutsideOfTheTransactionAndMayNotWrite() throws Exception {
         try (Connection outside = orders.getConnection()) {
             assertThat(outside.getAutoCommit()).isTrue();
-            tx.begin();
             insert(outside);
-            assertThat(databases.ordersCommitted()).as("committed by itself").isEqualTo(1);
+            tx.begin();
             try (Connection inside = orders.getConnection()) {
                 insert(inside);
                 assertThat(count(outside)).isEqualTo(1);
                 assertThat(count(inside)).isEqualTo(2);
             }
+            assertThatThrownBy(() -> insert(outside)).hasMessageContaining("connection-outside-transaction:orders");
             tx.rollback();
             assertThat(count(outside)).as("still usable").isEqualTo(1);
         }
