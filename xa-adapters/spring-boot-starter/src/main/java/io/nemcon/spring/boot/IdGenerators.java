@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.incrementer.MySQLMaxValueIncrementer;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -23,7 +22,7 @@ record IdGenerators(Enlister transactions) implements Enlister {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** Returns the same enlister if the application has no Spring Batch. */
+    /** Returns the same enlister if the application has no Spring Batch, because a look at the stack takes time. */
     static Enlister keptOutOf(Enlister transactions) {
         return ClassUtils.isPresent(
                         "org.springframework.batch.core.repository.JobRepository", IdGenerators.class.getClassLoader())
@@ -33,7 +32,7 @@ record IdGenerators(Enlister transactions) implements Enlister {
 
     @Override
     public @Nullable Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
-        return SpringMethods.isInBatch() && isGeneratorAsking() ? null : transactions.enlist(resource, factory);
+        return inTransaction() && isGeneratorAsking() ? null : transactions.enlist(resource, factory);
     }
 
     /** A generator that goes through {@link DataSourceUtils} wants the transaction's connection. */
@@ -42,15 +41,6 @@ record IdGenerators(Enlister transactions) implements Enlister {
                 .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                 .takeWhile(type -> type != DataSourceUtils.class)
                 .anyMatch(type -> type == MySQLMaxValueIncrementer.class));
-    }
-
-    /** Spring shows a thread's innermost transactional method only to subclasses. */
-    private abstract static class SpringMethods extends TransactionAspectSupport {
-        /** Whether that method is one of Spring Batch, so that the application's transactions walk no stack. */
-        static boolean isInBatch() {
-            TransactionInfo method = currentTransactionInfo();
-            return method != null && method.getJoinpointIdentification().startsWith("org.springframework.batch.");
-        }
     }
 
     @Override

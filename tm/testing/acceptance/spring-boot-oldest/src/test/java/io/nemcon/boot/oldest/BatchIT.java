@@ -13,6 +13,7 @@ import org.springframework.batch.item.database.builder.JpaPagingItemReaderBuilde
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.incrementer.MySQLMaxValueIncrementer;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** On MySQL, Spring Batch draws its ids on a connection of its own, which it commits. */
@@ -26,6 +27,8 @@ class BatchIT {
                 PlatformTransactionManager transactions,
                 EntityManagerFactory unit,
                 JdbcTemplate jdbc) {
+            // A writer may draw ids in the same way.
+            var ids = new MySQLMaxValueIncrementer(jdbc.getDataSource(), "BATCH_JOB_SEQ", "ID");
             return new JobBuilder("copy", jobs)
                     .start(new StepBuilder("copy", jobs)
                             .<Sale, Sale>chunk(2, transactions)
@@ -35,8 +38,10 @@ class BatchIT {
                                     .queryString("select s from Sale s where s.id < 10 order by s.id")
                                     .pageSize(2)
                                     .build())
-                            .writer(chunk -> chunk.forEach(sale ->
-                                    jdbc.update("insert into sale values (?, ?)", sale.id + 10, 4 / (4 - sale.id))))
+                            .writer(chunk -> chunk.forEach(sale -> {
+                                ids.nextLongValue();
+                                jdbc.update("insert into sale values (?, ?)", sale.id + 10, 4 / (4 - sale.id));
+                            }))
                             .build())
                     .build();
         }
