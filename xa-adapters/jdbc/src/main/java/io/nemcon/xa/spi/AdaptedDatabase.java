@@ -117,11 +117,6 @@ public interface AdaptedDatabase {
     /** What this database cannot do in transactions, as text for an operator; empty if nothing is missing. */
     String limits();
 
-    /** No longer used: limits are logged as information, and what can go wrong is reported as a risk. */
-    default String harmlessLimits() {
-        return "";
-    }
-
     /** Closes what it keeps outside the pool. A transaction that is not over yet may still end. */
     default void close() {}
 }
