@@ -44,18 +44,18 @@ module io.nemcon.xa {
     provides io.nemcon.xa.inventory.InventoryDialect with
             io.nemcon.xa.postgresql.PostgresInventory,
             io.nemcon.xa.h2.H2Inventory,
-            io.nemcon.xa.mariadb.InnoDbInventory;
+            io.nemcon.xa.innodb.InnoDbInventory;
     provides io.nemcon.xa.recovery.RecoveryDialect with
             io.nemcon.xa.postgresql.PostgresRecoveryDialect,
             io.nemcon.xa.h2.H2RecoveryDialect,
-            io.nemcon.xa.mariadb.InnoDbRecoveryDialect;
+            io.nemcon.xa.innodb.InnoDbRecoveryDialect;
     provides io.nemcon.xa.spi.DatabaseAdapter with
             io.nemcon.xa.postgresql.PostgresAdapter,
             io.nemcon.xa.h2.H2Adapter,
-            io.nemcon.xa.mariadb.MariaDbAdapter,
-            io.nemcon.xa.mysql.MySqlAdapter;
+            io.nemcon.xa.innodb.MariaDbAdapter,
+            io.nemcon.xa.innodb.MySqlAdapter;
     provides io.nemcon.xa.undo.install.internal.ScriptFormat with
             io.nemcon.xa.postgresql.PostgresAdapter,
-            io.nemcon.xa.mariadb.MariaDbAdapter,
-            io.nemcon.xa.mysql.MySqlAdapter;
+            io.nemcon.xa.innodb.MariaDbAdapter,
+            io.nemcon.xa.innodb.MySqlAdapter;
 }

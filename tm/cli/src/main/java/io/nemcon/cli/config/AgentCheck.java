@@ -5,7 +5,7 @@ import io.nemcon.agent.cli.AgentConfig;
 import io.nemcon.agent.cli.StandingAgent;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.xa.diagnosis.Finding;
-import io.nemcon.xa.mysql.MySqlAdapter;
+import io.nemcon.xa.innodb.MySqlAdapter;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package io.nemcon.xa.conformance;
 
 import com.mysql.cj.jdbc.MysqlXADataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.mysql.MySqlAdapter;
+import io.nemcon.xa.innodb.MySqlAdapter;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.testkit.DriverFault;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.fixtures.database.InnoDbServer;
 import io.nemcon.xa.diagnosis.Finding;
-import io.nemcon.xa.mysql.MySqlAdapter;
+import io.nemcon.xa.innodb.MySqlAdapter;
 import io.nemcon.xa.spi.AdapterSettings;
 import java.sql.SQLException;
 import java.util.Map;
