@@ -126,7 +126,7 @@ inline callLost() {
 #endif
   incident=1 }
 
-/* MariaDbInspection.ask, PostgresInspection.status: list once more, the row, the row by a dirty read, the horizon */
+/* InnoDbInspection.ask, PostgresInspection.status: list once more, the row, the row by a dirty read, the horizon */
 inline askWitness() {
 #ifndef BUG_WITNESSFIRST
   atomic { if :: LISTED -> says=SAYS_BUSY :: else -> says=0 fi };

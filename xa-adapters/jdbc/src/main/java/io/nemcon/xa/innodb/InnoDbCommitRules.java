@@ -28,28 +28,28 @@ final class InnoDbCommitRules extends CommitRules {
 
     @Override
     protected String endingCommand(String firstWord, String sql) {
-        return MySqlStatements.endingCommand(firstWord, sql);
+        return InnoDbStatements.endingCommand(firstWord, sql);
     }
 
     @Override
     protected boolean isSuspect(String sql) {
-        return !MySqlStatements.cannotEnd(sql);
+        return !InnoDbStatements.cannotEnd(sql);
     }
 
     @Override
     protected boolean rollsBack(SQLException error) {
-        return MariaDbWork.rollsBack(error)
-                || (timeoutsRollBack && MariaDbErrors.is(error, MariaDbErrors.WAITED_TOO_LONG));
+        return InnoDbWork.rollsBack(error)
+                || (timeoutsRollBack && InnoDbErrors.is(error, InnoDbErrors.WAITED_TOO_LONG));
     }
 
     @Override
     protected boolean saysSavepointIsMissing(Connection connection, SQLException error) {
-        return MariaDbErrors.is(error, NO_SUCH_SAVEPOINT);
+        return InnoDbErrors.is(error, NO_SUCH_SAVEPOINT);
     }
 
     @Override
     protected boolean refusesCommit(SQLException error) {
-        return super.refusesCommit(error) || MariaDbErrors.is(error, MariaDbErrors.READ_ONLY);
+        return super.refusesCommit(error) || InnoDbErrors.is(error, InnoDbErrors.READ_ONLY);
     }
 
     @Override

@@ -34,7 +34,7 @@ final class InnoDbFailover implements FailoverDialect {
             row.next();
             server = new Server(row.getString(1), !row.getBoolean(2));
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             server = new Server("", isReadOnly(pooled)); // A variable is missing, or may not be read.

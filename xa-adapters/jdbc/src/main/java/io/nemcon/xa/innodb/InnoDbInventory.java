@@ -175,7 +175,7 @@ public final class InnoDbInventory implements InventoryDialect {
             if (!String.valueOf(failed.getSQLState()).startsWith("42")) {
                 throw failed;
             }
-            return failed.getErrorCode() != MariaDbErrors.NO_SUCH_TABLE;
+            return failed.getErrorCode() != InnoDbErrors.NO_SUCH_TABLE;
         }
     }
 
@@ -185,7 +185,7 @@ public final class InnoDbInventory implements InventoryDialect {
             catalog.execute("CREATE TRIGGER nemcon_probe BEFORE INSERT ON nemcon_no_such_table FOR EACH ROW BEGIN END");
             return false;
         } catch (SQLException failed) {
-            return failed.getErrorCode() != MariaDbErrors.NO_SUCH_TABLE;
+            return failed.getErrorCode() != InnoDbErrors.NO_SUCH_TABLE;
         }
     }
 

@@ -29,7 +29,7 @@ final class InnoDbLedgerLocks implements LedgerLocks {
             Queries.text(connection, "SELECT GET_LOCK('nemcon-trial', 0) + RELEASE_LOCK('nemcon-trial')");
             return "";
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             return "the server refuses GET_LOCK";

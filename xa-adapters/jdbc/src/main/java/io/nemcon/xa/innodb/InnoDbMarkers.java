@@ -78,7 +78,7 @@ final class InnoDbMarkers {
                 try {
                     return contains(connection, branch) ? null : Absence.LOST_OR_PURGED;
                 } catch (SQLException e) {
-                    if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_TABLE)) {
+                    if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_TABLE)) {
                         throw e;
                     }
                     return Absence.TABLE_GONE;

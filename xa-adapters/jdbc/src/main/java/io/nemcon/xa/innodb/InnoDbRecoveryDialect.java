@@ -56,7 +56,7 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
         if (mode == Mode.UNDO) {
             return finds(connection, "SELECT 1 FROM nemcon_branches WHERE state IN ('V', 'U') LIMIT 1")
                             && !isReadOnlyServer(connection)
-                    ? new MariaDbUndoLog(settings).listUndecided(connection)
+                    ? new InnoDbUndoLog(settings).listUndecided(connection)
                     : List.of();
         }
         if (ServerKind.isMySql(connection)) {
@@ -102,7 +102,7 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
                 }
             }
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
         }
@@ -118,7 +118,7 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     public RecoverableResource recovery(Mode mode, AdapterSettings settings, Connection connection)
             throws SQLException {
         if (mode == Mode.UNDO) {
-            return new UndoRecovery(settings, new MariaDbUndoLog(settings));
+            return new UndoRecovery(settings, new InnoDbUndoLog(settings));
         }
         return ServerKind.isMySql(connection)
                 ? new MySqlRecovery(

@@ -47,8 +47,8 @@ final class InnoDbServerWatch {
 
     private static List<Finding> ask(AdapterSettings settings) throws SQLException {
         List<Finding> findings = new ArrayList<>(WritableServers.check(settings));
-        try (MariaDbInspection server =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             if (settings.mode() == Mode.UNDO) {
                 findings.addAll(new ServerChecks(server).runForUndo());
             } else if (Drivers.isMariaDb(settings.url())) {

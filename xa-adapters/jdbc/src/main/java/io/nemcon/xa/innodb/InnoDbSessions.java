@@ -2,8 +2,8 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.client.internal.LockWaitSource;
 import io.nemcon.client.internal.WaitingBranch.ServerConnection;
-import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.innodb.undo.ServerKind;
+import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -68,7 +68,7 @@ final class InnoDbSessions implements ServerSessions {
             try (Statement statement = other.createStatement()) {
                 statement.execute("KILL CONNECTION " + owner.connectionId());
             } catch (SQLException e) {
-                if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_THREAD)) {
+                if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_THREAD)) {
                     throw e;
                 }
             }

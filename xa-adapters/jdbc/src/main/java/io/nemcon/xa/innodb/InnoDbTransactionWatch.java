@@ -37,7 +37,7 @@ final class InnoDbTransactionWatch implements TransactionWatch {
 
     @Override
     public boolean losesSession(SQLException error) {
-        return MariaDbErrors.losesSession(error);
+        return InnoDbErrors.losesSession(error);
     }
 
     @Override

@@ -7,11 +7,11 @@ import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.innodb.undo.BranchNumbers;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.ServerSessions;
-import io.nemcon.xa.innodb.undo.BranchNumbers;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -61,7 +61,7 @@ public final class MariaDbAdapter
     @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
         if (settings.mode() == Mode.UNDO) {
-            return MariaDbUndoDatabase.check(settings);
+            return InnoDbUndoDatabase.check(settings);
         }
         return accepts(settings.url()) ? MariaDbDatabase.check(settings) : MySqlDatabase.check(settings);
     }
@@ -69,14 +69,14 @@ public final class MariaDbAdapter
     @Override
     public Examinee examinee(AdapterSettings settings) {
         if (settings.mode() != Mode.UNDO) {
-            return accepts(settings.url()) ? new MariaDbProbe(settings) : new MySqlProbe(settings);
+            return accepts(settings.url()) ? new InnoDbProbe(settings) : new MySqlProbe(settings);
         }
-        return new UndoExaminee(settings, new MariaDbProbe(settings), undoSchema(), new MariaDbUndoLog(settings));
+        return new UndoExaminee(settings, new InnoDbProbe(settings), undoSchema(), new InnoDbUndoLog(settings));
     }
 
     @Override
     public UndoSchema undoSchema() {
-        return new MariaDbUndoSchema();
+        return new InnoDbUndoSchema();
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class MariaDbAdapter
 
     @Override
     public RedoDialect redoDialect() {
-        return new MariaDbRedo(BranchNumbers.SEQUENCE);
+        return new InnoDbRedo(BranchNumbers.SEQUENCE);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     private final BranchId id;
     private final AdapterSettings settings;
     private final MariaDbSession session;
-    private final MariaDbWork work;
+    private final InnoDbWork work;
     private final Departures departures;
     private final WitnessTableMaker tableMaker;
     private final boolean binaryLog;
@@ -43,7 +43,7 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
             BranchId id,
             AdapterSettings settings,
             MariaDbSession session,
-            MariaDbWork work,
+            InnoDbWork work,
             Departures departures,
             WitnessTableMaker tableMaker,
             boolean binaryLog,
@@ -173,8 +173,8 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public void cancel() throws SQLException {
-        try (MariaDbInspection server =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             server.cancel(session.owner());
         }
     }
@@ -191,7 +191,7 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public String message(SQLException error) {
-        return MariaDbErrors.message(error);
+        return InnoDbErrors.message(error);
     }
 
     @Override

@@ -40,7 +40,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
     private final WitnessTableMaker tableMaker;
     private final ConnectionOwners owners = new ConnectionOwners();
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
-    private final MariaDbKeeping keeping;
+    private final InnoDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
     private final SnapshotCounter snapshots;
     private final InnoDbServerWatch server;
@@ -55,16 +55,16 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
         this.readsMayWrite = readsMayWrite;
         this.hindrance = hindrance;
         this.tableMaker = new WitnessTableMaker(settings, table);
-        this.keeping = new MariaDbKeeping(settings);
+        this.keeping = new InnoDbKeeping(settings);
         this.server = new InnoDbServerWatch(settings);
-        this.snapshots = MariaDbInspection.snapshotCounter(settings);
+        this.snapshots = InnoDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
-                settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
+                settings, InnoDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
     }
 
     /** Checks that the server can take part in transactions. */
     static MariaDbDatabase check(AdapterSettings settings) throws SQLException {
-        MariaDbFacts asked = MariaDbFacts.of(settings);
+        InnoDbFacts asked = InnoDbFacts.of(settings);
         asked.require(settings);
         WitnessTable table = Objects.requireNonNull(
                 asked.table(), "the checks passed although there is no schema for" + " the commit marker table");
@@ -95,12 +95,12 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
                 requireTable(connection);
             }
             boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
-            MariaDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
+            InnoDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
             Owner owner = owners.of(connection);
             server.checkDirect(connection, owner);
             MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
             session.start(readOnly);
-            MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
+            InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
             work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             MariaDbCommands commands = new MariaDbCommands(

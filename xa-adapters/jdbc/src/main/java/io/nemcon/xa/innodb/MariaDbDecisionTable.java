@@ -126,8 +126,8 @@ public class MariaDbDecisionTable extends DecisionTable {
                 .equals(queryString(
                         connection,
                         "BEGIN NOT ATOMIC DECLARE allowed BOOLEAN DEFAULT TRUE; DECLARE CONTINUE HANDLER FOR "
-                                + MariaDbErrors.DUPLICATE_COLUMN + " BEGIN END; DECLARE CONTINUE HANDLER FOR "
-                                + MariaDbErrors.TABLE_REFUSED + ", " + MariaDbErrors.DATABASE_REFUSED
+                                + InnoDbErrors.DUPLICATE_COLUMN + " BEGIN END; DECLARE CONTINUE HANDLER FOR "
+                                + InnoDbErrors.TABLE_REFUSED + ", " + InnoDbErrors.DATABASE_REFUSED
                                 + " SET allowed = FALSE; " + statements + "; SELECT allowed; END"));
     }
 

@@ -51,7 +51,7 @@ final class MariaDbInspector implements Inspector {
 
     @Override
     public Inspection open(Doubt doubt, Witness witness, long timeoutMs) throws SQLException {
-        MariaDbInspection server = MariaDbInspection.open(settings, timeoutMs);
+        InnoDbInspection server = InnoDbInspection.open(settings, timeoutMs);
         return new Inspection() {
             @Override
             public void limitAnswers(long leftMs) throws SQLException {
@@ -90,7 +90,7 @@ final class MariaDbInspector implements Inspector {
     }
 
     /** The answer counts only for a one-phase commit without a row, where there will be no other proof. */
-    private BranchStatus finish(MariaDbInspection server, Doubt doubt) throws SQLException {
+    private BranchStatus finish(InnoDbInspection server, Doubt doubt) throws SQLException {
         OnePhaseCommit commit = doubt == Doubt.ONE_PHASE_COMMIT ? onePhase.get() : null;
         try {
             if (commit != null && commit.kind() == CommitKind.ONE_PHASE) {
@@ -101,7 +101,7 @@ final class MariaDbInspector implements Inspector {
                 server.rollbackPrepared(branch);
             }
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.UNKNOWN_XID)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.UNKNOWN_XID)) {
                 return BranchStatus.PENDING;
             }
             throw e;
@@ -111,7 +111,7 @@ final class MariaDbInspector implements Inspector {
                 : BranchStatus.PENDING;
     }
 
-    private BranchStatus afterCommit(MariaDbInspection server, Witness witness) throws SQLException {
+    private BranchStatus afterCommit(InnoDbInspection server, Witness witness) throws SQLException {
         return BranchStatus.of(
                 server.ask(table, branch, witness),
                 "",
@@ -121,7 +121,7 @@ final class MariaDbInspector implements Inspector {
     }
 
     /** The row of a branch that nobody decided to commit is never removed, so none means that it was rolled back. */
-    private BranchStatus afterRollback(MariaDbInspection server) throws SQLException {
+    private BranchStatus afterRollback(InnoDbInspection server) throws SQLException {
         return switch (server.ask(table, branch, Witness.NONE)) {
             case COMMITTED -> BranchStatus.committed("the branch has a commit marker in " + table.name());
             case IN_PROGRESS -> BranchStatus.PENDING;
@@ -129,7 +129,7 @@ final class MariaDbInspector implements Inspector {
         };
     }
 
-    private BranchStatus afterOnePhaseCommit(MariaDbInspection server) throws SQLException {
+    private BranchStatus afterOnePhaseCommit(InnoDbInspection server) throws SQLException {
         OnePhaseCommit commit = onePhase.get();
         String unanswered = "the commit on connection " + owner.connectionId() + " was not answered";
         if (!commit.witnessed()) {

@@ -10,7 +10,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.innodb.MariaDbInspection.PreparedRow;
+import io.nemcon.xa.innodb.InnoDbInspection.PreparedRow;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.Mode;
@@ -72,7 +72,7 @@ final class MariaDbRecovery extends XaRecovery {
      * Adds what the rows tell of the branches. Those without a row here, such as another database's or transaction
      * manager's, age from when they were first seen.
      */
-    private List<Listed> described(MariaDbInspection inspection, List<Listed> listed, Map<BranchId, PreparedRow> rows)
+    private List<Listed> described(InnoDbInspection inspection, List<Listed> listed, Map<BranchId, PreparedRow> rows)
             throws SQLException {
         List<Listed> described = new ArrayList<>();
         for (Listed one : listed) {
@@ -87,7 +87,7 @@ final class MariaDbRecovery extends XaRecovery {
     }
 
     /** Whether this branch was sent its commit without a vote, so that no decision will come. */
-    private boolean isOnePhase(MariaDbInspection inspection, BranchId branch, @Nullable PreparedRow row)
+    private boolean isOnePhase(InnoDbInspection inspection, BranchId branch, @Nullable PreparedRow row)
             throws SQLException {
         if (row != null) {
             return row.kind() != CommitKind.TWO_PHASES;
@@ -132,7 +132,7 @@ final class MariaDbRecovery extends XaRecovery {
      * Reads the prepared list anew: since it was read last the owner may have ended the branch, and its connection may
      * serve another transaction.
      */
-    private String finish(MariaDbInspection inspection, BranchId branch, boolean ownerAlive, boolean commit)
+    private String finish(InnoDbInspection inspection, BranchId branch, boolean ownerAlive, boolean commit)
             throws SQLException {
         PreparedRow row = inspection.rowOf(table, branch);
         if (!inspection.isPrepared(branch)) {
@@ -163,7 +163,7 @@ final class MariaDbRecovery extends XaRecovery {
      * Ends the branch's own connection, which has to be gone before others can end the branch. Returns an empty text
      * once it is; else why it is not.
      */
-    private String endOwner(MariaDbInspection inspection, BranchId branch, Owner owner, boolean ownerAlive)
+    private String endOwner(InnoDbInspection inspection, BranchId branch, Owner owner, boolean ownerAlive)
             throws SQLException {
         if (ownerAlive && inspection.sees(owner) && livingOwners.keeps(branch)) {
             return "the application that owns the branch is alive and still holds connection " + owner.connectionId()
@@ -172,7 +172,7 @@ final class MariaDbRecovery extends XaRecovery {
         return end(inspection, owner);
     }
 
-    private String end(MariaDbInspection inspection, Owner owner) throws SQLException {
+    private String end(InnoDbInspection inspection, Owner owner) throws SQLException {
         Deadline deadline = new Deadline(settings.verifyTimeout());
         try {
             while (!inspection.end(owner, departures)) {
@@ -182,8 +182,8 @@ final class MariaDbRecovery extends XaRecovery {
                 }
             }
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.NOT_OWNER_OF_THREAD)) {
-                return MariaDbErrors.message(e) + "; run GRANT CONNECTION ADMIN ON *.* TO the agent's user";
+            if (InnoDbErrors.is(e, InnoDbErrors.NOT_OWNER_OF_THREAD)) {
+                return InnoDbErrors.message(e) + "; run GRANT CONNECTION ADMIN ON *.* TO the agent's user";
             }
             throw e;
         }
@@ -191,7 +191,7 @@ final class MariaDbRecovery extends XaRecovery {
     }
 
     @Override
-    Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException {
+    Testimony marker(InnoDbInspection server, BranchId branch, Witness witness) throws SQLException {
         return server.ask(table, branch, witness);
     }
 
@@ -235,7 +235,7 @@ final class MariaDbRecovery extends XaRecovery {
 
     @Override
     String xid(BranchId branch) {
-        return MariaDbXid.literal(branch);
+        return InnoDbXid.literal(branch);
     }
 
     @Override

@@ -33,7 +33,7 @@ final class MariaDbSession {
      * {@code prepared_at}.
      */
     private static final String LEAVE_WITHOUT_TABLE =
-            "DECLARE EXIT HANDLER FOR " + MariaDbErrors.NO_SUCH_TABLE + " SELECT NULL; ";
+            "DECLARE EXIT HANDLER FOR " + InnoDbErrors.NO_SUCH_TABLE + " SELECT NULL; ";
 
     private final Connection connection;
     private final Owner owner;
@@ -43,7 +43,7 @@ final class MariaDbSession {
     private final AnswerLimit answers;
 
     /** Null if nobody keeps a redo log of the branch. */
-    private final MariaDbKeeping.@Nullable Words kept;
+    private final InnoDbKeeping.@Nullable Words kept;
 
     MariaDbSession(
             Connection connection,
@@ -51,13 +51,13 @@ final class MariaDbSession {
             WitnessTable table,
             BranchId branch,
             Duration answerTimeout,
-            MariaDbKeeping.@Nullable Words kept) {
+            InnoDbKeeping.@Nullable Words kept) {
         this.kept = kept;
         this.connection = connection;
         this.owner = owner;
         this.table = table;
         this.branch = branch;
-        this.xid = MariaDbXid.literal(branch);
+        this.xid = InnoDbXid.literal(branch);
         this.answers = new AnswerLimit(connection, answerTimeout);
     }
 
@@ -81,7 +81,7 @@ final class MariaDbSession {
 
     /** Whether the server refused the command and is still there, so that nothing of the command was done. */
     boolean refused(SQLException error) {
-        return MariaDbErrors.isRefusal(error) && !connection.isClosed();
+        return InnoDbErrors.isRefusal(error) && !connection.isClosed();
     }
 
     void start(boolean readOnly) throws SQLException {
@@ -159,7 +159,7 @@ final class MariaDbSession {
         String end = noted() + "; XA END " + xid;
         String onePhase = end + "; XA COMMIT " + xid + " ONE PHASE";
         String commit = kind == CommitKind.ONE_PHASE ? onePhase : end + "; XA PREPARE " + xid + "; XA COMMIT " + xid;
-        String ifReadOnly = "DECLARE EXIT HANDLER FOR " + MariaDbErrors.READ_ONLY_TRANSACTION + " BEGIN SELECT 0"
+        String ifReadOnly = "DECLARE EXIT HANDLER FOR " + InnoDbErrors.READ_ONLY_TRANSACTION + " BEGIN SELECT 0"
                 + onePhase + "; END; ";
         return leaveWitness(ifReadOnly, table.insert(branch, owner, kind) + commit, "XA COMMIT")
                 .isPresent();

@@ -9,10 +9,10 @@ import io.nemcon.xa.failover.FailoverDialect;
 import io.nemcon.xa.failover.PrimaryServer;
 import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.local.ServerSessions;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
 import io.nemcon.xa.pool.Reflection;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -111,7 +111,7 @@ public final class MySqlAdapter
 
     @Override
     public UndoSchema undoSchema() {
-        return new MariaDbUndoSchema();
+        return new InnoDbUndoSchema();
     }
 
     /** Returns what rules these settings out before any connection is tried. */

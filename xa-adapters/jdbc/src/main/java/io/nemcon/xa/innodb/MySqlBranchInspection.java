@@ -16,7 +16,7 @@ import java.sql.SQLException;
  */
 final class MySqlBranchInspection implements Inspection {
 
-    private final MariaDbInspection server;
+    private final InnoDbInspection server;
     private final WitnessRows rows;
     private final Departures departures;
     private final BranchId branch;
@@ -25,7 +25,7 @@ final class MySqlBranchInspection implements Inspection {
     private final Witness marker;
 
     MySqlBranchInspection(
-            MariaDbInspection server,
+            InnoDbInspection server,
             WitnessRows rows,
             Departures departures,
             BranchId branch,
@@ -66,7 +66,7 @@ final class MySqlBranchInspection implements Inspection {
                 server.rollbackPrepared(branch);
             }
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.UNKNOWN_XID)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.UNKNOWN_XID)) {
                 return BranchStatus.PENDING;
             }
             throw e;

@@ -69,7 +69,7 @@ final class MySqlChecks {
 
     private MySqlChecks() {}
 
-    static List<Finding> run(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+    static List<Finding> run(InnoDbInspection server, AdapterSettings settings) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("server version", "MySQL " + server.text("SELECT VERSION()")));
         findings.addAll(checkSettings(server));
@@ -77,7 +77,7 @@ final class MySqlChecks {
         return findings;
     }
 
-    static List<Finding> checkSettings(MariaDbInspection server) throws SQLException {
+    static List<Finding> checkSettings(InnoDbInspection server) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         for (Check check : CHECKS) {
             if (!"1".equals(server.text("SELECT " + check.condition()))) {
@@ -89,7 +89,7 @@ final class MySqlChecks {
         return findings;
     }
 
-    static Optional<Finding> checkProxy(MariaDbInspection server) throws SQLException {
+    static Optional<Finding> checkProxy(InnoDbInspection server) throws SQLException {
         OptionalLong told = Drivers.connectionIdTold(DriverConnections.unwrapFully(server.connection()));
         // ProxySQL answers the query by itself if it has no sum.
         return told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))
@@ -98,7 +98,7 @@ final class MySqlChecks {
     }
 
     /** The format of the binary log does no harm until a replica reads it. */
-    private static Optional<Finding> checkReplication(MariaDbInspection server) throws SQLException {
+    private static Optional<Finding> checkReplication(InnoDbInspection server) throws SQLException {
         if ("1".equals(server.text("SELECT NOT @@log_bin OR @@binlog_format = 'ROW'"))) {
             return Optional.empty();
         }
@@ -120,12 +120,12 @@ final class MySqlChecks {
     }
 
     /** Without the PROCESS privilege the list of sessions is merely shorter, but InnoDB's tables are refused. */
-    private static boolean seesOtherSessions(MariaDbInspection server) throws SQLException {
+    private static boolean seesOtherSessions(InnoDbInspection server) throws SQLException {
         try {
             server.text("SELECT 1 FROM information_schema.INNODB_METRICS LIMIT 1");
             return true;
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             return false;
@@ -140,7 +140,7 @@ final class MySqlChecks {
                 "upgrade the server, or use local mode; for MariaDB begin the URL with jdbc:mariadb:");
     }
 
-    private static Finding preparedBranches(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+    private static Finding preparedBranches(InnoDbInspection server, AdapterSettings settings) throws SQLException {
         try {
             return Finding.ok(
                     "XA RECOVER",
@@ -151,7 +151,7 @@ final class MySqlChecks {
             }
             return Finding.problem(
                     "XA RECOVER",
-                    "its prepared branches cannot be listed (" + MariaDbErrors.message(e) + ")",
+                    "its prepared branches cannot be listed (" + InnoDbErrors.message(e) + ")",
                     "GRANT XA_RECOVER_ADMIN ON *.* TO " + accountOf(server, settings)
                             + ". Without that privilege the database can take part in local mode: mode(Mode.LOCAL) on"
                             + " the builder, or the data source's property mode=local in Spring Boot");
@@ -159,7 +159,7 @@ final class MySqlChecks {
     }
 
     /** Returns the user with the host of its account, because a GRANT without one means the host {@code %}. */
-    private static String accountOf(MariaDbInspection server, AdapterSettings settings) throws SQLException {
+    private static String accountOf(InnoDbInspection server, AdapterSettings settings) throws SQLException {
         String account = String.valueOf(Queries.text(server.connection(), "SELECT CURRENT_USER()"));
         int at = account.lastIndexOf('@');
         return at < 0
@@ -168,7 +168,7 @@ final class MySqlChecks {
     }
 
     /** A missing table is not created, because migration tools may need an empty schema. */
-    static Finding markerTable(MariaDbInspection server, WitnessRows rows, AdapterSettings settings)
+    static Finding markerTable(InnoDbInspection server, WitnessRows rows, AdapterSettings settings)
             throws SQLException {
         if (rows.number(server.connection()) != null) {
             return Finding.ok(MARKER_TABLE, rows.name() + " exists");
@@ -182,33 +182,33 @@ final class MySqlChecks {
                 : Finding.risk(
                         RiskKind.MISSING_COMMIT_MARKERS,
                         MARKER_TABLE,
-                        "this user cannot create the commit marker table (" + MariaDbErrors.message(refusal)
+                        "this user cannot create the commit marker table (" + InnoDbErrors.message(refusal)
                                 + "), so after a crash an operator may have to find out by hand whether a branch"
                                 + " committed",
                         rows.create() + "; " + rows.grant(settings.userInWords()));
     }
 
     /** The server checks the privilege first, and then finds two columns of one name. */
-    private static @Nullable SQLException refusalToCreate(MariaDbInspection server, WitnessRows rows)
+    private static @Nullable SQLException refusalToCreate(InnoDbInspection server, WitnessRows rows)
             throws SQLException {
         try {
             server.execute("CREATE TABLE " + rows.name() + " (branch INT, branch INT)");
             return null;
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
-            return MariaDbErrors.is(e, MariaDbErrors.DUPLICATE_COLUMN) ? null : e;
+            return InnoDbErrors.is(e, InnoDbErrors.DUPLICATE_COLUMN) ? null : e;
         }
     }
 
     /** Whether an administrator has created the table, which gets its number with the first transaction. */
-    private static boolean isEmptyTable(MariaDbInspection server, WitnessRows rows) throws SQLException {
+    private static boolean isEmptyTable(InnoDbInspection server, WitnessRows rows) throws SQLException {
         try {
             server.text(rows.read());
             return true;
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             return false;

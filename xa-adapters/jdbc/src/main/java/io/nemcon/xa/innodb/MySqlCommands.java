@@ -42,13 +42,13 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     private final AdapterSettings settings;
     private final Connection connection;
     private final Owner owner;
-    private final MariaDbWork work;
+    private final InnoDbWork work;
     private final Witnesses markers;
     private final Departures departures;
     private final AnswerLimit answers;
 
     /** Null unless the branch's changes are captured for a redo log. */
-    private final @Nullable MariaDbKeeping capture;
+    private final @Nullable InnoDbKeeping capture;
 
     /** Whether statements may share a message. The server stops at the first one that fails. Never with a capture. */
     private final boolean multiQueries;
@@ -61,10 +61,10 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
             AdapterSettings settings,
             Connection connection,
             Owner owner,
-            MariaDbWork work,
+            InnoDbWork work,
             Witnesses markers,
             Departures departures,
-            @Nullable MariaDbKeeping capture,
+            @Nullable InnoDbKeeping capture,
             boolean multiQueries) {
         this.id = id;
         this.xid = MySqlXids.literal(id);
@@ -95,7 +95,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     @Override
     public Inspector inspector() {
         return (doubt, voted, timeoutMs) -> new MySqlBranchInspection(
-                MariaDbInspection.open(settings, timeoutMs), markers.rows(), departures, id, owner, doubt, marker);
+                InnoDbInspection.open(settings, timeoutMs), markers.rows(), departures, id, owner, doubt, marker);
     }
 
     @Override
@@ -150,7 +150,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
             return true;
         } catch (SQLException e) {
             // The error code is not enough: if the branch had ended, a second insert would commit a false marker.
-            if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_TABLE)
+            if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_TABLE)
                     || Objects.equals(markers.rows().awaitNumber(connection), insert.table())) {
                 throw e;
             }
@@ -167,7 +167,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
         } catch (SQLException e) {
             if (connection.isClosed()
                     || e.getErrorCode() != 0
-                    || MariaDbErrors.losesSession(e)
+                    || InnoDbErrors.losesSession(e)
                     || !connection.isReadOnly()) {
                 throw e;
             }
@@ -264,8 +264,8 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public void cancel() throws SQLException {
-        try (MariaDbInspection server =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             server.cancel(owner);
         }
     }
@@ -281,7 +281,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     @Override
     public boolean refused(SQLException error) {
         try {
-            return MariaDbErrors.isRefusal(error) && !connection.isClosed();
+            return InnoDbErrors.isRefusal(error) && !connection.isClosed();
         } catch (SQLException broken) {
             return false;
         }
@@ -289,7 +289,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public String message(SQLException error) {
-        return MariaDbErrors.message(error);
+        return InnoDbErrors.message(error);
     }
 
     @Override

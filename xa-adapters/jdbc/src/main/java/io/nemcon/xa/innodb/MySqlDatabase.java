@@ -38,26 +38,26 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
     private final Departures departures = new Departures();
     private final ConnectionOwners owners = new ConnectionOwners();
     private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
-    private final MariaDbKeeping keeping;
+    private final InnoDbKeeping keeping;
     private final DatabaseLockWaits lockWaits;
     private final SnapshotCounter snapshots;
     private final InnoDbServerWatch server;
 
     private MySqlDatabase(AdapterSettings settings, WitnessRows rows, boolean readsMayWrite) {
-        Door connections = MariaDbInspection.connectionFactory(settings);
+        Door connections = InnoDbInspection.connectionFactory(settings);
         this.settings = settings;
         this.readsMayWrite = readsMayWrite;
         this.markers = new Witnesses(
                 settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows);
-        this.keeping = new MariaDbKeeping(settings);
+        this.keeping = new InnoDbKeeping(settings);
         this.server = new InnoDbServerWatch(settings);
-        this.snapshots = MariaDbInspection.snapshotCounter(settings);
+        this.snapshots = InnoDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(settings, connections, new InnoDbLockWaits(true));
     }
 
     /** Checks that the server can take part in transactions. */
     static MySqlDatabase check(AdapterSettings settings) throws SQLException {
-        MariaDbFacts facts = MariaDbFacts.of(settings);
+        InnoDbFacts facts = InnoDbFacts.of(settings);
         facts.require(settings);
         return new MySqlDatabase(settings, facts.mySqlMarkers().using(new MySqlMarkerSql()), facts.readsMayWrite());
     }
@@ -80,7 +80,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
             boolean captured = !readOnly && keeping.wordsOf(id, connection) != null;
             Owner owner = owners.of(connection);
             server.checkDirect(connection, owner);
-            MariaDbWork work = new MariaDbWork(readOnly, readsMayWrite);
+            InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
             boolean direct = ConnectionOwners.isDirect(connection, owner);
             boolean multiQueries = direct && !captured && ConnectorJ.allowsMultiQueries(connection);
             MySqlCommands commands = new MySqlCommands(

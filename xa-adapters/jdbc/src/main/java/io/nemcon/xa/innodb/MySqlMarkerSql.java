@@ -21,7 +21,7 @@ final class MySqlMarkerSql implements MarkerSql {
 
     @Override
     public boolean saysReadOnly(SQLException error) {
-        return MariaDbErrors.is(error, MariaDbErrors.READ_ONLY);
+        return InnoDbErrors.is(error, InnoDbErrors.READ_ONLY);
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lets the doctor examine MySQL in two-phase mode. Only the table of commit markers differs from MariaDB. */
-final class MySqlProbe extends MariaDbProbe {
+final class MySqlProbe extends InnoDbProbe {
 
     private String initializationError = "";
 
@@ -40,16 +40,16 @@ final class MySqlProbe extends MariaDbProbe {
 
     /** A table that an administrator has created is empty, and branches write no markers until it has its number. */
     private void initializeMarkerTable() {
-        try (MariaDbInspection server = open()) {
+        try (InnoDbInspection server = open()) {
             WitnessRows.of(server.connection(), settings()).initializeIfEmpty(server.connection());
         } catch (SQLException e) {
-            initializationError = MariaDbErrors.message(e);
+            initializationError = InnoDbErrors.message(e);
         }
     }
 
     /** Only a user with the PROCESS privilege sees them. */
     private boolean seesBinaryLogReaders() {
-        try (MariaDbInspection server = open()) {
+        try (InnoDbInspection server = open()) {
             return server.text("SELECT 1 FROM information_schema.PROCESSLIST WHERE COMMAND LIKE 'Binlog Dump%'")
                     != null;
         } catch (SQLException reportedByTheOtherChecks) {
@@ -58,12 +58,12 @@ final class MySqlProbe extends MariaDbProbe {
     }
 
     @Override
-    boolean hasMarkerTable(MariaDbInspection server) throws SQLException {
+    boolean hasMarkerTable(InnoDbInspection server) throws SQLException {
         return WitnessRows.of(server.connection(), settings()).number(server.connection()) != null;
     }
 
     @Override
-    String createMarkerTable(MariaDbInspection server) throws SQLException {
+    String createMarkerTable(InnoDbInspection server) throws SQLException {
         WitnessRows rows = WitnessRows.of(server.connection(), settings());
         if (!initializationError.isEmpty()) {
             throw new SQLException(rows.name() + " could not be initialized: " + initializationError);
@@ -72,7 +72,7 @@ final class MySqlProbe extends MariaDbProbe {
     }
 
     @Override
-    void deleteMarker(MariaDbInspection server, BranchId branch) throws SQLException {
+    void deleteMarker(InnoDbInspection server, BranchId branch) throws SQLException {
         WitnessRows.of(server.connection(), settings()).remove(server.connection(), branch);
     }
 }

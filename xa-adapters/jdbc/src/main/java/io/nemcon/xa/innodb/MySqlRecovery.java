@@ -67,7 +67,7 @@ final class MySqlRecovery extends XaRecovery implements BatchedMarkers {
     }
 
     @Override
-    Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException {
+    Testimony marker(InnoDbInspection server, BranchId branch, Witness witness) throws SQLException {
         return rows.ask(server.connection(), branch, witness);
     }
 

@@ -43,7 +43,7 @@ final class OldWitnesses {
      * Returns the next rows of two-phase branches. Rows of one-phase commits, which nobody asks about any more, are
      * removed on the way.
      */
-    List<WitnessedBranch> next(MariaDbInspection inspection, GroupId group, int max) throws SQLException {
+    List<WitnessedBranch> next(InnoDbInspection inspection, GroupId group, int max) throws SQLException {
         backlog = false;
         if (!inspection.isThere(table)) {
             return List.of();
@@ -59,7 +59,7 @@ final class OldWitnesses {
         List<BranchId> onePhase = new ArrayList<>();
         List<WitnessedBranch> twoPhase = new ArrayList<>();
         for (Row row : rows) {
-            BranchId branch = MariaDbXid.fromKey(row.key());
+            BranchId branch = InnoDbXid.fromKey(row.key());
             if (branch != null && row.onePhase()) {
                 onePhase.add(branch);
             } else if (branch != null) {
@@ -97,7 +97,7 @@ final class OldWitnesses {
     }
 
     /** Removes rows that were listed before. Anyone who then misses one finds the horizon above it. */
-    void remove(MariaDbInspection inspection, GroupId group, List<BranchId> branches) throws SQLException {
+    void remove(InnoDbInspection inspection, GroupId group, List<BranchId> branches) throws SQLException {
         if (branches.isEmpty()) {
             return;
         }

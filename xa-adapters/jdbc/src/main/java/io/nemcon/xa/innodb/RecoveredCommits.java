@@ -30,7 +30,7 @@ final class RecoveredCommits {
 
     /** The error is handled in SQL, because the driver logs those that reach it. */
     private static final String TRY_TO_STOP_LOGGING = "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR "
-            + MariaDbErrors.PRIVILEGE_MISSING + " BEGIN END; SET sql_log_bin = 0; SELECT @@sql_log_bin + 0; END";
+            + InnoDbErrors.PRIVILEGE_MISSING + " BEGIN END; SET sql_log_bin = 0; SELECT @@sql_log_bin + 0; END";
 
     /** The start of the server whose prepared branches were listed last; null before the first list. */
     private @Nullable Long serverStarted;
@@ -46,7 +46,7 @@ final class RecoveredCommits {
     }
 
     /** Called with each list of prepared branches. */
-    void listed(MariaDbInspection server, List<BranchId> prepared) {
+    void listed(InnoDbInspection server, List<BranchId> prepared) {
         if (serverStarted == null || serverStarted != server.serverStarted()) {
             serverStarted = server.serverStarted();
             firstListed = Set.copyOf(prepared);
@@ -58,7 +58,7 @@ final class RecoveredCommits {
      * it is one. Every branch that votes has a row, but an agent with a wrong schema would look for it in the wrong
      * table, so all witness tables that this user can see are read.
      */
-    String doubtAbout(MariaDbInspection server, BranchId branch) throws SQLException {
+    String doubtAbout(InnoDbInspection server, BranchId branch) throws SQLException {
         if (Trials.isTrial(branch)) {
             return "it is a test branch of Nemcon's own database checks";
         }
@@ -81,18 +81,18 @@ final class RecoveredCommits {
                     return "its row is in " + other.name() + "; set this agent's witnessSchema to that schema";
                 }
             } catch (SQLException e) {
-                if (!MariaDbErrors.isRefusal(e)) {
+                if (!InnoDbErrors.isRefusal(e)) {
                     throw e;
                 }
                 return "its row may be in " + other.name() + ", which this user cannot read: "
-                        + MariaDbErrors.message(e);
+                        + InnoDbErrors.message(e);
             }
         }
         return "";
     }
 
     /** Commits such a branch, and keeps that out of the binary log if this user may. */
-    static void commit(MariaDbInspection server, ResourceName resource, BranchId branch) throws SQLException {
+    static void commit(InnoDbInspection server, ResourceName resource, BranchId branch) throws SQLException {
         boolean unlogged = "0".equals(server.text(TRY_TO_STOP_LOGGING));
         try {
             server.commitPrepared(branch);

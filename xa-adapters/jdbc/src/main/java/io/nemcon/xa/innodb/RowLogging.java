@@ -21,7 +21,7 @@ final class RowLogging {
 
     /** The error is handled in SQL, because the driver logs those that reach it. */
     private static final String TRY_TO_SWITCH = "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR "
-            + MariaDbErrors.PRIVILEGE_MISSING + " BEGIN END; IF @@log_bin AND @@binlog_format = 'MIXED' THEN"
+            + InnoDbErrors.PRIVILEGE_MISSING + " BEGIN END; IF @@log_bin AND @@binlog_format = 'MIXED' THEN"
             + " SET SESSION binlog_format = 'ROW'; END IF; END";
 
     private final Set<Connection> tried = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));

@@ -18,7 +18,7 @@ final class ServerRole {
                     "the server is read-only (read_only or innodb_read_only is ON), so it is a replica or about to"
                             + " become one",
                     "HY000",
-                    MariaDbErrors.READ_ONLY);
+                    InnoDbErrors.READ_ONLY);
         }
     }
 }

@@ -96,6 +96,6 @@ final class UncapturedWrites {
     }
 
     private static SQLException refusal(String message) {
-        return new SQLException(message, "0A000", MariaDbErrors.NOT_SUPPORTED);
+        return new SQLException(message, "0A000", InnoDbErrors.NOT_SUPPORTED);
     }
 }

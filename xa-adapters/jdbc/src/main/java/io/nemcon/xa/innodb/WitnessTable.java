@@ -105,8 +105,8 @@ final class WitnessTable {
      * finds two columns of one name. That error is handled in SQL, because the driver logs errors that reach it.
      */
     String tryToMake() {
-        return "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + MariaDbErrors.DUPLICATE_COLUMN + ", "
-                + MariaDbErrors.TABLE_EXISTS + " BEGIN END; CREATE TABLE " + table + " (branch INT, branch INT); END";
+        return "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + InnoDbErrors.DUPLICATE_COLUMN + ", "
+                + InnoDbErrors.TABLE_EXISTS + " BEGIN END; CREATE TABLE " + table + " (branch INT, branch INT); END";
     }
 
     /**
@@ -114,7 +114,7 @@ final class WitnessTable {
      * table.
      */
     String tryToWrite() {
-        return "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + MariaDbErrors.NO_SUCH_TABLE
+        return "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + InnoDbErrors.NO_SUCH_TABLE
                 + " BEGIN END; INSERT INTO "
                 + table + " (branch) SELECT '' FROM DUAL WHERE FALSE; UPDATE " + table
                 + " SET prepared_at = 0 WHERE FALSE; DELETE FROM " + table + " WHERE FALSE; DO (SELECT COUNT(*) FROM "
@@ -146,19 +146,19 @@ final class WitnessTable {
     }
 
     private static String values(BranchId key, long connectionId, long serverStarted, CommitKind kind) {
-        return "(" + MariaDbXid.key(key) + ", " + connectionId + ", " + serverStarted + ", " + NOW + ", "
-                + kind.stored() + ")";
+        return "(" + InnoDbXid.key(key) + ", " + connectionId + ", " + serverStarted + ", " + NOW + ", " + kind.stored()
+                + ")";
     }
 
     /** Reads how many rows the branch has, and the horizon of its group and resource; both of one moment. */
     String ask(BranchId branch) {
-        return "SELECT (SELECT COUNT(*) FROM " + table + " WHERE branch = " + MariaDbXid.key(branch)
+        return "SELECT (SELECT COUNT(*) FROM " + table + " WHERE branch = " + InnoDbXid.key(branch)
                 + "), (SELECT prepared_at FROM " + table + " WHERE branch = "
                 + purgeWatermarkKey(branch.gtrid().group(), branch.resourceHash()) + ")";
     }
 
     String findMarker(BranchId branch) {
-        return "SELECT 1 FROM " + table + " WHERE branch = " + MariaDbXid.key(branch);
+        return "SELECT 1 FROM " + table + " WHERE branch = " + InnoDbXid.key(branch);
     }
 
     /** Finds the purge watermark of the branch's group and resource if it has reached this {@code prepared_at}. */
@@ -196,7 +196,7 @@ final class WitnessTable {
      */
     String rows(List<BranchId> branches) {
         return "SELECT branch, connection_id, server_started, one_phase + 0, " + NOW + " - prepared_at FROM " + table
-                + " WHERE branch IN (" + branches.stream().map(MariaDbXid::key).collect(Collectors.joining(", ")) + ")";
+                + " WHERE branch IN (" + branches.stream().map(InnoDbXid::key).collect(Collectors.joining(", ")) + ")";
     }
 
     /**
@@ -205,7 +205,7 @@ final class WitnessTable {
      */
     String departed(List<BranchId> branches) {
         return "SELECT connection_id, server_started FROM " + table + " WHERE branch IN ("
-                + branches.stream().map(MariaDbXid::key).collect(Collectors.joining(", "))
+                + branches.stream().map(InnoDbXid::key).collect(Collectors.joining(", "))
                 + ") AND connection_id NOT IN (SELECT ID FROM information_schema.PROCESSLIST)";
     }
 
@@ -233,7 +233,7 @@ final class WitnessTable {
      * and wait at the row of a prepared branch. With {@code sql_safe_updates} it would refuse to scan the list of keys.
      */
     String remove(List<BranchId> branches) {
-        String keys = branches.stream().map(MariaDbXid::key).collect(Collectors.joining("), (", "(", ")"));
+        String keys = branches.stream().map(InnoDbXid::key).collect(Collectors.joining("), (", "(", ")"));
         return "SET STATEMENT sql_safe_updates = 0 FOR DELETE " + table
                 + " FROM (SELECT NULL AS branch UNION ALL VALUES " + keys + ") AS purged STRAIGHT_JOIN " + table
                 + " FORCE INDEX (PRIMARY) ON " + table + ".branch = purged.branch";

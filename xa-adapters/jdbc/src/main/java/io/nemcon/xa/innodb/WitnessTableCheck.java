@@ -12,11 +12,11 @@ final class WitnessTableCheck {
 
     private static final String CHECK = "witness table";
 
-    private final MariaDbInspection server;
+    private final InnoDbInspection server;
     private final WitnessTable table;
     private String hindrance = "";
 
-    WitnessTableCheck(MariaDbInspection server, WitnessTable table) {
+    WitnessTableCheck(InnoDbInspection server, WitnessTable table) {
         this.server = server;
         this.table = table;
     }
@@ -36,11 +36,11 @@ final class WitnessTableCheck {
             tryOut();
             return Finding.ok(CHECK, table.name() + " can be written");
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             return Finding.problem(
-                    CHECK, table.name() + " cannot be created or written: " + MariaDbErrors.message(e), fix());
+                    CHECK, table.name() + " cannot be created or written: " + InnoDbErrors.message(e), fix());
         }
     }
 
@@ -57,12 +57,12 @@ final class WitnessTableCheck {
         try {
             server.execute(table.tryToMake());
         } catch (SQLException e) {
-            if (!MariaDbErrors.isRefusal(e)) {
+            if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
             Finding unmade = Finding.note(
                     CHECK,
-                    table.name() + " does not exist, and this user may not create it (" + MariaDbErrors.message(e)
+                    table.name() + " does not exist, and this user may not create it (" + InnoDbErrors.message(e)
                             + "): a standalone agent can work without it, but applications cannot prepare transactions",
                     table.create());
             hindrance = unmade.sentence();
@@ -83,7 +83,7 @@ final class WitnessTableCheck {
     }
 
     /** The user of a connection, in the form that GRANT needs. */
-    static String grantee(MariaDbInspection server) throws SQLException {
+    static String grantee(InnoDbInspection server) throws SQLException {
         String user = String.valueOf(server.text("SELECT CURRENT_USER()"));
         int at = user.lastIndexOf('@');
         return "'" + user.substring(0, Math.max(0, at)) + "'@'" + user.substring(at + 1) + "'";

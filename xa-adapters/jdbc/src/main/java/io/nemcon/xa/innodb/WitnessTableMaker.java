@@ -31,8 +31,8 @@ final class WitnessTableMaker {
      *     usable
      */
     synchronized void make() throws SQLException {
-        try (MariaDbInspection server =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             server.execute(table.create(server.nowMicros()));
             LOG.info(
                     "resource {}: created the table {} for commit markers, which show recovery whether a branch"
@@ -40,7 +40,7 @@ final class WitnessTableMaker {
                     settings.name(),
                     table.name());
         } catch (SQLException e) {
-            throw missing("could not be created: " + MariaDbErrors.message(e), e);
+            throw missing("could not be created: " + InnoDbErrors.message(e), e);
         }
     }
 
@@ -53,7 +53,7 @@ final class WitnessTableMaker {
         return new SQLException(
                 "the commit marker table " + table.name() + " does not exist and " + why + "; run " + table.create(),
                 NO_SUCH_TABLE_STATE,
-                MariaDbErrors.NO_SUCH_TABLE,
+                InnoDbErrors.NO_SUCH_TABLE,
                 cause);
     }
 }

@@ -25,7 +25,7 @@ final class XaRecover {
                         mySql
                                 ? MySqlXids.listed(rows.getInt(1), rows.getInt(2), data)
                                 : new Listed(
-                                        MariaDbXid.listed(rows.getInt(1), rows.getInt(2), rows.getInt(3), data),
+                                        InnoDbXid.listed(rows.getInt(1), rows.getInt(2), rows.getInt(3), data),
                                         data,
                                         0));
             }

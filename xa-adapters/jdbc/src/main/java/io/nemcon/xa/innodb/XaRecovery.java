@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The server lists the prepared branches of all its databases. Their bqual tells which of them are this resource's;
  * the others are reported and not touched.
  */
-abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements ModeRecovery {
+abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> implements ModeRecovery {
 
     private final AdapterSettings settings;
-    private final MariaDbKeeping keeping;
+    private final InnoDbKeeping keeping;
     private final AgentsDecisions decisions;
 
     /** When each branch was seen first, because the server does not tell its age. */
@@ -43,7 +43,7 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     XaRecovery(AdapterSettings settings) {
         super(settings.name());
         this.settings = settings;
-        this.keeping = new MariaDbKeeping(settings);
+        this.keeping = new InnoDbKeeping(settings);
         this.decisions = new AgentsDecisions(this::decisionTable, this::withConnection, settings.verifyTimeout());
     }
 
@@ -54,20 +54,20 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     abstract String xid(BranchId branch);
 
     /** Returns what the commit marker says of a branch that is not prepared. */
-    abstract Testimony marker(MariaDbInspection server, BranchId branch, Witness witness) throws SQLException;
+    abstract Testimony marker(InnoDbInspection server, BranchId branch, Witness witness) throws SQLException;
 
     @Override
-    protected final MariaDbInspection connect() throws SQLException {
-        return MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
+    protected final InnoDbInspection connect() throws SQLException {
+        return InnoDbInspection.open(settings, settings.verifyTimeout().toMillis());
     }
 
     @Override
     protected final String message(SQLException error) {
-        return MariaDbErrors.message(error);
+        return InnoDbErrors.message(error);
     }
 
     /** Like {@link #ask(Question)}, but gives the connection up if its server is no longer the primary. */
-    final <T> T askPrimary(Question<MariaDbInspection, T> question) throws ResourceUnreachableException {
+    final <T> T askPrimary(Question<InnoDbInspection, T> question) throws ResourceUnreachableException {
         return ask(server -> {
             ServerRole.requirePrimary(server.connection());
             return question.ask(server);
@@ -75,7 +75,7 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     }
 
     /** Lists the prepared branches, each with the time since this agent first saw it. */
-    final List<Listed> preparedWithAges(MariaDbInspection server) throws SQLException {
+    final List<Listed> preparedWithAges(InnoDbInspection server) throws SQLException {
         List<Listed> listed = server.prepared();
         long nowNanos = System.nanoTime();
         seenSinceNanos.keySet().retainAll(listed.stream().map(Listed::text).collect(Collectors.toSet()));
@@ -98,8 +98,8 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
             command.run();
             return ACKNOWLEDGED;
         } catch (SQLException e) {
-            if (MariaDbErrors.isRefusal(e)) {
-                return MariaDbErrors.message(e);
+            if (InnoDbErrors.isRefusal(e)) {
+                return InnoDbErrors.message(e);
             }
             throw e;
         }
@@ -122,7 +122,7 @@ abstract class XaRecovery extends DatabaseRecovery<MariaDbInspection> implements
     }
 
     /** Whether a committed branch may have to wait until an agent has copied its changes to a redo log. */
-    final boolean capturesChanges(MariaDbInspection server) throws SQLException {
+    final boolean capturesChanges(InnoDbInspection server) throws SQLException {
         return keeping.isInstalled(server.connection());
     }
 

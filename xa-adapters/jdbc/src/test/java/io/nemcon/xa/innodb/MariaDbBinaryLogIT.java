@@ -131,7 +131,7 @@ class MariaDbBinaryLogIT extends TestBank {
     void onePhaseCommitCrashedAfterInternalPrepareIsCommittedOnPrimaryAndReplica() throws Exception {
         BranchId id = newBranch();
         TestMariaDb.execute(url, WITNESSES.create(0));
-        String xid = MariaDbXid.literal(id);
+        String xid = InnoDbXid.literal(id);
         sendAndCrash(id, witness(id, CommitKind.PREPARE_AND_COMMIT), "XA PREPARE " + xid);
 
         try (RecoverableResource agent = agent(url)) {
@@ -216,7 +216,7 @@ class MariaDbBinaryLogIT extends TestBank {
         AdapterSettings settings = settings(url);
         var commit = new MariaDbInspector.OnePhaseCommit(CommitKind.ONE_PHASE, witness, System.nanoTime());
         var inspector = new MariaDbInspector(settings, WITNESSES, new Departures(), id, new Owner(1, 1), () -> commit);
-        OnePhaseEnd end = new InDoubtResolver(Host.real(), settings.verifyTimeout(), inspector, MariaDbErrors::message)
+        OnePhaseEnd end = new InDoubtResolver(Host.real(), settings.verifyTimeout(), inspector, InnoDbErrors::message)
                 .resolve(Doubt.ONE_PHASE_COMMIT, Witness.NONE)
                 .asOnePhaseEnd();
 
@@ -233,7 +233,7 @@ class MariaDbBinaryLogIT extends TestBank {
         String insert = "insert into nemcon_decision (gtrid, outcome, decided_at) values ('%s', '%s', 0)";
         TestMariaDb.execute(
                 url, new MariaDbDecisionTable(DATABASE).createTableSql().get(0), insert.formatted(session, "S"));
-        sendAndCrash(id, insert.formatted(gtrid, "C"), "XA COMMIT " + MariaDbXid.literal(id) + " ONE PHASE");
+        sendAndCrash(id, insert.formatted(gtrid, "C"), "XA COMMIT " + InnoDbXid.literal(id) + " ONE PHASE");
 
         try (RecoverableResource agent = agent(url)) {
             assertThat(agent.commit(agent.prepared().get(0))).isEmpty();
@@ -280,7 +280,7 @@ class MariaDbBinaryLogIT extends TestBank {
 
     @Test
     void branchWithoutMarkerPreparedAfterServerStartIsNotMistakenForOnePhaseCommit() throws Exception {
-        String xid = MariaDbXid.literal(newBranch());
+        String xid = InnoDbXid.literal(newBranch());
         try (RecoverableResource agent = agent(url);
                 Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
@@ -319,7 +319,7 @@ class MariaDbBinaryLogIT extends TestBank {
         if (witness) {
             TestMariaDb.execute(url, WITNESSES.create(0));
         }
-        String commit = "XA COMMIT " + MariaDbXid.literal(id) + " ONE PHASE";
+        String commit = "XA COMMIT " + InnoDbXid.literal(id) + " ONE PHASE";
         sendAndCrash(id, witness ? witness(id, CommitKind.ONE_PHASE) : "DO 0", commit);
     }
 
@@ -328,7 +328,7 @@ class MariaDbBinaryLogIT extends TestBank {
      * then a thread of InnoDB writes a commit before the kill: then its changes are removed, and it is sent again.
      */
     private void sendAndCrash(BranchId id, String insertRow, String last) throws SQLException {
-        String xid = MariaDbXid.literal(id);
+        String xid = InnoDbXid.literal(id);
         for (int attempt = 1; attempt <= CRASHES_MAX; attempt++) {
             try (Connection connection = DriverManager.getConnection(url);
                     Statement statement = connection.createStatement()) {

@@ -38,12 +38,12 @@ class MariaDbBranchIT extends MariaDbTest {
 
         assertThat(answer.vote()).isEqualTo(Vote.YES);
         assertThat(answer.witness().evidence()).matches("[0-9]{16}");
-        assertThat(prepared()).containsExactly(MariaDbXid.literal(transaction.id("orders")));
+        assertThat(prepared()).containsExactly(InnoDbXid.literal(transaction.id("orders")));
         assertThat(witnesses()).isEqualTo("0");
         assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
         branch.release();
         assertThat(ask("select prepared_at from nemcon_witness where branch = "
-                        + MariaDbXid.key(transaction.id("orders"))))
+                        + InnoDbXid.key(transaction.id("orders"))))
                 .isEqualTo(answer.witness().evidence());
     }
 
@@ -270,7 +270,7 @@ class MariaDbBranchIT extends MariaDbTest {
         // an old branch is never adopted
         NemconDataSource orders = open("orders");
         var transaction = transactions.begin();
-        String xid = MariaDbXid.literal(transaction.id("orders"));
+        String xid = InnoDbXid.literal(transaction.id("orders"));
         TestMariaDb.execute(
                 url, "xa start " + xid, "delete from account where id = 2", "xa end " + xid, "xa prepare " + xid);
 
@@ -286,14 +286,14 @@ class MariaDbBranchIT extends MariaDbTest {
         var gtrid = new Gtrid(
                 new GroupId(0x00_27_5c_0a_0d_1a_ff_80L), 0x2700ff5c, new SessionId(0x27_00_5c_22L), 0x00ff_c328_0022L);
         BranchId id = new BranchId(gtrid, 0xfffe_0000_2722_5c00L, 0x00_0a_27_00);
-        String xid = MariaDbXid.literal(id);
+        String xid = InnoDbXid.literal(id);
         TestMariaDb.execute(
                 url, "xa start " + xid, "delete from account where id = 2", "xa end " + xid, "xa prepare " + xid);
         open("orders");
 
-        try (MariaDbInspection inspection = MariaDbInspection.open(settings(), 5_000)) {
+        try (InnoDbInspection inspection = InnoDbInspection.open(settings(), 5_000)) {
             assertThat(inspection.prepared()).extracting(Listed::branch).containsExactly(id);
-            assertThat(MariaDbXid.fromKey(MariaDbXid.keyBytes(id))).isEqualTo(id);
+            assertThat(InnoDbXid.fromKey(InnoDbXid.keyBytes(id))).isEqualTo(id);
             inspection.rollbackPrepared(id);
         }
     }

@@ -42,7 +42,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
         branch.prepare();
         BranchId id = transaction.id("orders");
         String otherFormat =
-                MariaDbXid.literal(transactions.begin().id("orders")).replace("," + Gtrid.FORMAT_ID, ",131077");
+                InnoDbXid.literal(transactions.begin().id("orders")).replace("," + Gtrid.FORMAT_ID, ",131077");
         transactions.suspend();
         prepareByHand(otherFormat, "update account set balance = 0 where id = 2");
         prepareByHand("'plain'", "insert into account values (9, 9)");
@@ -54,7 +54,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
                 .extracting(Listed::branch)
                 .filteredOn(Objects::nonNull)
                 .containsExactly(id);
-        assertThat(listed).extracting(Listed::text).contains(MariaDbXid.literal(id), otherFormat);
+        assertThat(listed).extracting(Listed::text).contains(InnoDbXid.literal(id), otherFormat);
         assertThat(listed).hasSize(4).allSatisfy(one -> assertThat(one.preparedAgoMs())
                 .isNotNegative());
         assertThat(listed).filteredOn(one -> one.branch() == null).allSatisfy(one -> {
@@ -165,7 +165,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
     void connectionWithOwnersIdFromBeforeServerRestartIsNotKilled() throws Exception {
         // connections are counted anew when the server was restarted
         open("orders");
-        try (MariaDbInspection inspection = MariaDbInspection.open(settings(), 5_000);
+        try (InnoDbInspection inspection = InnoDbInspection.open(settings(), 5_000);
                 Connection stranger = DriverManager.getConnection(url);
                 Statement statement = stranger.createStatement()) {
             Departures departures = new Departures();
@@ -353,7 +353,7 @@ class MariaDbRecoveryIT extends MariaDbTest {
         prepared.prepare();
         TestMariaDb.execute(
                 url,
-                "insert into nemcon_witness select concat(left(" + MariaDbXid.key(transaction.id("orders"))
+                "insert into nemcon_witness select concat(left(" + InnoDbXid.key(transaction.id("orders"))
                         + ", 36), unhex(lpad(hex(seq + 10), 8, '0'))), 1, 1, 1, false from seq_1_to_" + markers);
         RecoverableResource resource = registrar.resource("orders");
         GroupId group = transaction.gtrid.group();

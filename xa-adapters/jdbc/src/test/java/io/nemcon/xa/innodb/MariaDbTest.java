@@ -78,7 +78,7 @@ abstract class MariaDbTest extends TestBank {
     /** What a DBA does, whom the server obeys only when the owner is gone. */
     void byHand(String command, BranchId id, Branch branch) throws SQLException {
         kill(connectionOf(branch));
-        TestMariaDb.execute(url, command + " " + MariaDbXid.literal(id));
+        TestMariaDb.execute(url, command + " " + InnoDbXid.literal(id));
     }
 
     void kill(String connectionId) throws SQLException {

@@ -7,7 +7,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
@@ -38,8 +38,8 @@ abstract class MariaDbUndoBank extends TestBank {
     /** Begins a query of the table {@code n}, which has the numbers from 1 to 20 in {@code seq}. */
     static final String TO_20 = "with recursive n (seq) as (select 1 union all select seq + 1 from n where seq < 20) ";
 
-    final UndoSchema schema = new MariaDbUndoSchema();
-    final MariaDbUndoLog log = new MariaDbUndoLog(new AdapterSettings(
+    final UndoSchema schema = new InnoDbUndoSchema();
+    final InnoDbUndoLog log = new InnoDbUndoLog(new AdapterSettings(
             new ResourceName("orders"),
             "jdbc:mariadb://localhost/" + DATABASE,
             null,

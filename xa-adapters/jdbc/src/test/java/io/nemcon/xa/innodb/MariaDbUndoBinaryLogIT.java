@@ -102,7 +102,7 @@ class MariaDbUndoBinaryLogIT extends TestBank {
                 false);
         TestMariaDb.execute(asRoot, "set global sync_binlog = 0");
 
-        assertThat(MariaDbFacts.of(settings).facts().findings())
+        assertThat(InnoDbFacts.of(settings).facts().findings())
                 .filteredOn(one -> one.verdict() == Finding.Verdict.NOTE)
                 .map(Finding::sentence)
                 .satisfiesExactly(

@@ -47,12 +47,12 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         Transaction undecided = voted(orders, WITHDRAW_TEN);
 
         try (Connection connection = connect()) {
-            assertThat(MariaDbUndoLog.limitations(connection))
+            assertThat(InnoDbUndoLog.limitations(connection))
                     .singleElement()
                     .asString()
                     .contains("earlier release");
             install();
-            assertThat(MariaDbUndoLog.limitations(connection)).isEmpty();
+            assertThat(InnoDbUndoLog.limitations(connection)).isEmpty();
         }
 
         assertThat(install().steps()).isEmpty();

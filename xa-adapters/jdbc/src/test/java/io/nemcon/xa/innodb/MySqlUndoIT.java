@@ -104,7 +104,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
                 AdapterSettings.VERIFY_TIMEOUT,
                 AdapterSettings.ANSWER_TIMEOUT,
                 false);
-        return MariaDbFacts.of(settings).facts().findings().stream()
+        return InnoDbFacts.of(settings).facts().findings().stream()
                 .filter(one -> one.verdict() != Verdict.OK)
                 .map(Finding::sentence)
                 .toList();

@@ -13,7 +13,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMariaDb;
@@ -54,7 +54,7 @@ class UndoOutboxIT {
     void onMariaDbAnUndecidedMessageIsNotDelivered() throws Exception {
         TestMariaDb.resetDatabase("outbox_undo");
         String url = TestMariaDb.url("outbox_undo", TestMariaDb.port());
-        anUndecidedMessageIsNotDelivered(url, "nemcon_outbox", new MariaDbUndoSchema());
+        anUndecidedMessageIsNotDelivered(url, "nemcon_outbox", new InnoDbUndoSchema());
     }
 
     private void anUndecidedMessageIsNotDelivered(String url, String table, UndoSchema schema) throws Exception {

@@ -83,8 +83,8 @@ final class BranchProcedures {
                                 + " whose statements can have been rolled back",
                         SqlTemplate.of("branches.sql", "vote")
                                 .with("requireWritable", REQUIRE_WRITABLE)
-                                .with("undoneBefore", MariaDbUndoSchema.UNDONE_BEFORE)
-                                .with("notCaptured", MariaDbUndoSchema.NOT_CAPTURED)
+                                .with("undoneBefore", InnoDbUndoSchema.UNDONE_BEFORE)
+                                .with("notCaptured", InnoDbUndoSchema.NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .with("countImages", SqlPieces.indented(4, count(tables)))
@@ -108,7 +108,7 @@ final class BranchProcedures {
                         SqlTemplate.of("branches.sql", "recordIntent")
                                 .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("ownNumber", dialect.mine())
-                                .with("undoneBefore", MariaDbUndoSchema.UNDONE_BEFORE)
+                                .with("undoneBefore", InnoDbUndoSchema.UNDONE_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .text()),
                 new Step(

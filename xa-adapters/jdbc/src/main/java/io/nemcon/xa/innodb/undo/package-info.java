@@ -3,7 +3,7 @@
  * commit and undo branches.
  *
  * <p>May import: JDBC and {@code xa.undo.install}. Start reading at {@link
- * io.nemcon.xa.innodb.undo.MariaDbUndoSchema}, and for what a row goes through at {@link
+ * io.nemcon.xa.innodb.undo.InnoDbUndoSchema}, and for what a row goes through at {@link
  * io.nemcon.xa.innodb.undo.TableTriggers}. What differs for MySQL is behind {@link io.nemcon.xa.innodb.undo.Dialect}.
  */
 @NullMarked

@@ -69,7 +69,7 @@ class UndoScriptTest {
 
     @Test
     void generatedMariaDbScriptMatchesStoredScript() throws Exception {
-        String script = MariaDbUndoSchema.guarding(new MariaDbDialect(), TABLES, "@@transaction_isolation").stream()
+        String script = InnoDbUndoSchema.guarding(new MariaDbDialect(), TABLES, "@@transaction_isolation").stream()
                 .map(Step::sql)
                 .collect(Collectors.joining("\n;;\n", "", "\n"));
 

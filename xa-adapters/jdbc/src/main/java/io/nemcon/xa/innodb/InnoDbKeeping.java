@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@code nemcon undo install --capture redo}, and which SQL a branch needs for that. On MariaDB it is sent with other
  * statements, so it costs no message of its own. Thread-safe.
  */
-final class MariaDbKeeping {
+final class InnoDbKeeping {
 
     private static final int CLEANED_AT_ONCE = 1_000;
 
@@ -34,8 +34,8 @@ final class MariaDbKeeping {
     private final CaptureStatus status = new CaptureStatus();
     private final Duration answerTimeout;
 
-    MariaDbKeeping(AdapterSettings settings) {
-        this.place = MariaDbUndoLog.placeOf(settings);
+    InnoDbKeeping(AdapterSettings settings) {
+        this.place = InnoDbUndoLog.placeOf(settings);
         this.question = "SELECT EXISTS (SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_NAME = 'nemcon_keep'"
                 + " AND ROUTINE_SCHEMA = " + (place.isEmpty() ? "DATABASE()" : literal(place)) + ")";
         this.answerTimeout = settings.answerTimeout();
@@ -93,7 +93,7 @@ final class MariaDbKeeping {
     }
 
     private String callEnd(BranchId branch) {
-        return "CALL " + place + "nemcon_keep(" + MariaDbXid.pair(branch) + ")";
+        return "CALL " + place + "nemcon_keep(" + InnoDbXid.pair(branch) + ")";
     }
 
     /** Begins the capture with a statement of its own, as MySQL needs. Called in a branch before its work. */

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.Set;
 
 /** Reads errors of the driver: the server's error codes, and whether it refused a command. */
-final class MariaDbErrors {
+final class InnoDbErrors {
 
     /**
      * Raised with innodb_snapshot_isolation, the default since 11.6.2. Its SQLState does not say that all work was
@@ -40,7 +40,7 @@ final class MariaDbErrors {
     private static final Set<Integer> DOUBTFUL =
             Set.of(1053, 1077, 1079, 1080, 1158, 1159, 1160, 1161, 1180, 1181, 1317, 1401, 1927, 1969);
 
-    private MariaDbErrors() {}
+    private InnoDbErrors() {}
 
     /**
      * Whether the error comes from the server and says that the command was not done. The caller also has to check that

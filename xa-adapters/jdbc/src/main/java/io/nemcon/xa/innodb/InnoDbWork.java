@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the work on a branch's connection. Thread-safe. */
-final class MariaDbWork implements WorkListener, ObservedWork {
+final class InnoDbWork implements WorkListener, ObservedWork {
 
     /** SQLSTATE class "transaction rollback", as of a deadlock. */
     private static final String ROLLED_BACK_CLASS = "40";
@@ -67,12 +67,12 @@ final class MariaDbWork implements WorkListener, ObservedWork {
      * @param readOnly whether the transaction is READ ONLY, so that the server refuses all writes
      * @param readsMayWrite whether even a plain SELECT may write in this database
      */
-    MariaDbWork(boolean readOnly, boolean readsMayWrite) {
+    InnoDbWork(boolean readOnly, boolean readsMayWrite) {
         this(readOnly, readsMayWrite, null, NewTables.NONE, null);
     }
 
     /** @param beforeDecidedRows called before a statement that reads a view of decided rows */
-    MariaDbWork(
+    InnoDbWork(
             boolean readOnly,
             boolean readsMayWrite,
             @Nullable Runnable beforeDecidedRows,
@@ -109,7 +109,7 @@ final class MariaDbWork implements WorkListener, ObservedWork {
      */
     @Override
     public void requireAllowed(String firstWord, String sql) throws SQLException {
-        String command = MySqlStatements.endingCommand(firstWord, sql);
+        String command = InnoDbStatements.endingCommand(firstWord, sql);
         if (!command.isEmpty()) {
             throw new SQLException(
                     command
@@ -125,7 +125,7 @@ final class MariaDbWork implements WorkListener, ObservedWork {
         }
         requireNoNewTable(sql);
         // Also before a savepoint, so that no rollback to it removes the intent record.
-        if (intent != null && (firstWord.equals("savepoint") || !MySqlStatements.cannotEnd(sql))) {
+        if (intent != null && (firstWord.equals("savepoint") || !InnoDbStatements.cannotEnd(sql))) {
             intentDue = true;
         }
         if (!PLAIN.contains(firstWord) || hides(sql)) {
@@ -222,17 +222,17 @@ final class MariaDbWork implements WorkListener, ObservedWork {
      * alone, whatever the SQLState says.
      */
     static boolean rollsBack(SQLException error) {
-        if (MariaDbErrors.is(error, MariaDbErrors.WAITED_TOO_LONG)) {
+        if (InnoDbErrors.is(error, InnoDbErrors.WAITED_TOO_LONG)) {
             return false;
         }
         String state = error.getSQLState();
-        return MariaDbErrors.is(error, MariaDbErrors.RECORD_CHANGED)
+        return InnoDbErrors.is(error, InnoDbErrors.RECORD_CHANGED)
                 || (state != null && state.startsWith(ROLLED_BACK_CLASS));
     }
 
     @Override
     public boolean losesSession(SQLException error) {
-        return MariaDbErrors.losesSession(error);
+        return InnoDbErrors.losesSession(error);
     }
 
     /** Throws if some of the work is known to be beyond the reach of an undo. */
@@ -275,12 +275,12 @@ final class MariaDbWork implements WorkListener, ObservedWork {
     @Override
     public @Nullable String trouble() {
         SQLException by = rolledBackBy;
-        return by == null ? null : "the server has already rolled back the branch: " + MariaDbErrors.message(by);
+        return by == null ? null : "the server has already rolled back the branch: " + InnoDbErrors.message(by);
     }
 
     /** The first error, to explain why the branch could not be ended; empty if there was none. */
     String firstFailure() {
         SQLException cause = firstFailure;
-        return cause == null ? "" : "; the first statement that failed: " + MariaDbErrors.message(cause);
+        return cause == null ? "" : "; the first statement that failed: " + InnoDbErrors.message(cause);
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the xid of a branch in SQL, always in hexadecimal digits, because its bytes may be any. */
-final class MariaDbXid {
+final class InnoDbXid {
 
     /**
      * An xid in the result of {@code XA RECOVER FORMAT='SQL'}. The server leaves out parts that have their default
@@ -18,7 +18,7 @@ final class MariaDbXid {
     private static final Pattern LISTED =
             Pattern.compile("X'((?:[0-9a-fA-F]{2})*)'(?:,X'((?:[0-9a-fA-F]{2})*)'(?:,-?[0-9]+)?)?");
 
-    private MariaDbXid() {}
+    private InnoDbXid() {}
 
     /** The xid for {@code XA START} and the other XA statements. */
     static String literal(BranchId branch) {

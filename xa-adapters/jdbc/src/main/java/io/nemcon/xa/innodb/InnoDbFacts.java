@@ -21,7 +21,7 @@ import org.mariadb.jdbc.export.HaMode;
 import org.mariadb.jdbc.export.SslMode;
 
 /** Checks whether a MariaDB or MySQL server can take part in transactions. Changes nothing there. Used once, by one thread. */
-final class MariaDbFacts {
+final class InnoDbFacts {
 
     private final AdapterSettings settings;
     private final List<Finding> findings = new ArrayList<>();
@@ -33,13 +33,13 @@ final class MariaDbFacts {
     private @Nullable WitnessRows mySqlMarkers;
     private String hindrance = "";
 
-    private MariaDbFacts(AdapterSettings settings) {
+    private InnoDbFacts(AdapterSettings settings) {
         this.settings = settings;
     }
 
     /** Runs the checks. Never throws: a server that does not answer is a finding. */
-    static MariaDbFacts of(AdapterSettings settings) {
-        MariaDbFacts facts = new MariaDbFacts(settings);
+    static InnoDbFacts of(AdapterSettings settings) {
+        InnoDbFacts facts = new InnoDbFacts(settings);
         try {
             facts.ask();
         } catch (SQLException e) {
@@ -102,7 +102,7 @@ final class MariaDbFacts {
     }
 
     private void trouble(SQLException e) {
-        boolean refused = MariaDbErrors.isRefusal(e);
+        boolean refused = InnoDbErrors.isRefusal(e);
         answered = refused;
         String oldVersion = refused && fixFor(e).isEmpty() ? versionIfBeforeMySql8() : "";
         if (!oldVersion.isEmpty()) {
@@ -113,7 +113,7 @@ final class MariaDbFacts {
                 "connection",
                 JdbcPasswords.masked(settings.url())
                         + (refused ? " cannot be used: " : " does not answer: ")
-                        + JdbcPasswords.masked(MariaDbErrors.message(e), settings.url()),
+                        + JdbcPasswords.masked(InnoDbErrors.message(e), settings.url()),
                 fixFor(e));
     }
 
@@ -129,12 +129,12 @@ final class MariaDbFacts {
 
     private static String fixFor(SQLException e) {
         return switch (e.getErrorCode()) {
-            case MariaDbErrors.READ_ONLY -> "point the URL at the primary, or run SET GLOBAL read_only = OFF on it";
-            case MariaDbErrors.LOGIN_REFUSED ->
+            case InnoDbErrors.READ_ONLY -> "point the URL at the primary, or run SET GLOBAL read_only = OFF on it";
+            case InnoDbErrors.LOGIN_REFUSED ->
                 "check user and password, and from which hosts this user" + " may connect";
-            case MariaDbErrors.DATABASE_REFUSED ->
+            case InnoDbErrors.DATABASE_REFUSED ->
                 "GRANT the user privileges on the database, or correct the name in the URL";
-            case MariaDbErrors.NO_SUCH_DATABASE -> "create the database, or correct the name in the URL";
+            case InnoDbErrors.NO_SUCH_DATABASE -> "create the database, or correct the name in the URL";
             default -> Connecting.remedyFor(e);
         };
     }
@@ -143,7 +143,7 @@ final class MariaDbFacts {
      * Notes a login that works only while the server remembers it: MySQL asks for the whole password after each start,
      * and the driver sends that encrypted or not at all.
      */
-    private void lastingLogin(MariaDbInspection server) throws SQLException {
+    private void lastingLogin(InnoDbInspection server) throws SQLException {
         Configuration url = Configuration.parse(settings.url(), settings.driverProperties());
         boolean encrypted = url == null
                 || url.sslMode() != SslMode.DISABLE
@@ -164,8 +164,8 @@ final class MariaDbFacts {
         if (!isPinnedToServers() || !hasOnePrimary()) {
             return;
         }
-        try (MariaDbInspection server =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             boolean undo = settings.mode() == Mode.UNDO;
             if (!undo && !Drivers.isMariaDb(settings.url())) {
                 askMySql(server);
@@ -203,7 +203,7 @@ final class MariaDbFacts {
         }
     }
 
-    private void askMySql(MariaDbInspection server) throws SQLException {
+    private void askMySql(InnoDbInspection server) throws SQLException {
         String version = String.valueOf(server.text("SELECT VERSION()"));
         product = "MySQL " + version;
         isMySql = server.isMySql();
@@ -279,7 +279,7 @@ final class MariaDbFacts {
      * Whether a view calls a stored function. The worst is assumed of a view that this user may not see into, except for
      * the views of the undo log, which call none.
      */
-    private static boolean viewsCallFunctions(MariaDbInspection server) throws SQLException {
+    private static boolean viewsCallFunctions(InnoDbInspection server) throws SQLException {
         return server.text("SELECT 1 FROM information_schema.VIEWS v WHERE TABLE_SCHEMA NOT IN ('sys', 'mysql') AND"
                         + " TABLE_NAME NOT REGEXP '^nemcon_(branches|images|settled_.+)$' AND"
                         + " (VIEW_DEFINITION IS NULL OR VIEW_DEFINITION = '' OR EXISTS (SELECT 1 FROM"

@@ -22,7 +22,7 @@ import java.util.Set;
  * The redo log in MariaDB and MySQL. The undo log is in the same database as the tables. A table with a trigger of the
  * application is refused: the server can't turn triggers off, so it would do its work a second time.
  */
-final class MariaDbRedo implements RedoDialect {
+final class InnoDbRedo implements RedoDialect {
 
     private static final Set<String> BYTES = Set.of(
             "binary",
@@ -55,13 +55,13 @@ final class MariaDbRedo implements RedoDialect {
 
     private final BranchNumbers numbers;
 
-    MariaDbRedo(BranchNumbers numbers) {
+    InnoDbRedo(BranchNumbers numbers) {
         this.numbers = numbers;
     }
 
     @Override
     public RedoDialect forServer(Connection connection) throws SQLException {
-        return ServerKind.isMySql(connection) ? new MariaDbRedo(BranchNumbers.AUTO_INCREMENT) : this;
+        return ServerKind.isMySql(connection) ? new InnoDbRedo(BranchNumbers.AUTO_INCREMENT) : this;
     }
 
     @Override

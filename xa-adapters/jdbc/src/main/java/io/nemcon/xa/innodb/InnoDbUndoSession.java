@@ -2,7 +2,7 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.innodb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
@@ -21,7 +21,7 @@ import org.mariadb.jdbc.util.constants.ServerStatus;
  * mode, so that a branch begins with its first statement, and with it the number under which that is written down: the
  * vote before has drawn it.
  */
-final class MariaDbUndoSession implements UndoSession {
+final class InnoDbUndoSession implements UndoSession {
 
     // how a branch votes, as the procedure knows it
 
@@ -34,9 +34,9 @@ final class MariaDbUndoSession implements UndoSession {
     private final BranchId id;
     private final Connection connection;
     private final Owner owner;
-    private final MariaDbWork work;
+    private final InnoDbWork work;
     private final AdapterSettings settings;
-    private final MariaDbUndoLog log;
+    private final InnoDbUndoLog log;
     private final LogPlace place;
     private final AnswerLimit answers;
     private final VoteNumbers numbers;
@@ -55,15 +55,15 @@ final class MariaDbUndoSession implements UndoSession {
     private @Nullable SQLException voteError;
 
     /** @param mayCommitLate see {@link UndoSession#usesAsyncPhaseTwo} */
-    MariaDbUndoSession(
+    InnoDbUndoSession(
             BranchId id,
             Connection connection,
             Owner owner,
-            MariaDbWork work,
+            InnoDbWork work,
             AdapterSettings settings,
             LogPlace place,
             VoteNumbers numbers,
-            MariaDbUndoLog log,
+            InnoDbUndoLog log,
             BooleanSupplier mayCommitLate)
             throws SQLException {
         this.isMySql = ServerKind.isMySql(connection);
@@ -111,15 +111,15 @@ final class MariaDbUndoSession implements UndoSession {
 
     /**
      * Inserts the branch's row before its vote, so that a statement which commits leaves an undecided branch. An undo
-     * log of an earlier release cannot do that, and {@link MariaDbUndoLog} warns of it.
+     * log of an earlier release cannot do that, and {@link InnoDbUndoLog} warns of it.
      */
     private void recordIntent() throws SQLException {
         try {
-            execute("CALL " + place.prefix() + "nemcon_record_intent(" + MariaDbXid.pair(id) + ")");
+            execute("CALL " + place.prefix() + "nemcon_record_intent(" + InnoDbXid.pair(id) + ")");
         } catch (SQLException e) {
-            if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_ROUTINE)
-                    && !MariaDbErrors.is(e, MariaDbErrors.ROUTINE_REFUSED)
-                    && !MariaDbErrors.is(e, MariaDbErrors.READ_ONLY_TRANSACTION)) {
+            if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_ROUTINE)
+                    && !InnoDbErrors.is(e, InnoDbErrors.ROUTINE_REFUSED)
+                    && !InnoDbErrors.is(e, InnoDbErrors.READ_ONLY_TRANSACTION)) {
                 throw e;
             }
         }
@@ -204,7 +204,7 @@ final class MariaDbUndoSession implements UndoSession {
     }
 
     private String vote(BranchId branch, int how) {
-        return "CALL " + place.before(connection) + "nemcon_vote(" + MariaDbXid.pair(branch) + ", " + how + ")";
+        return "CALL " + place.before(connection) + "nemcon_vote(" + InnoDbXid.pair(branch) + ", " + how + ")";
     }
 
     @Override
@@ -218,18 +218,18 @@ final class MariaDbUndoSession implements UndoSession {
         execute(
                 work.isReadOnly()
                         ? "ROLLBACK"
-                        : "CALL " + place.prefix() + "nemcon_rollback(" + MariaDbXid.pair(id) + ")");
+                        : "CALL " + place.prefix() + "nemcon_rollback(" + InnoDbXid.pair(id) + ")");
         if (voteError != null) {
             requireNoEffect(voteError);
         }
     }
 
     private void requireNoEffect(SQLException error) throws SQLException {
-        if (MariaDbErrors.is(error, MariaDbUndoSchema.NOT_CAPTURED)) {
+        if (InnoDbErrors.is(error, InnoDbUndoSchema.NOT_CAPTURED)) {
             // The driver may have repeated the vote in a new session, while the first one is still committing.
             throw error;
         }
-        if (MariaDbErrors.is(error, MariaDbUndoSchema.UNDONE_BEFORE)) {
+        if (InnoDbErrors.is(error, InnoDbUndoSchema.UNDONE_BEFORE)) {
             return; // The row that is there was not written by this vote.
         }
         UndoSession.requireNoVote(log.stateOf(connection, id));
@@ -249,8 +249,8 @@ final class MariaDbUndoSession implements UndoSession {
         }
         execute(
                 other,
-                "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + MariaDbErrors.NO_SUCH_THREAD + ", "
-                        + MariaDbErrors.NOT_OWNER_OF_THREAD + " BEGIN END; IF ABS(" + ConnectionOwners.SERVER_STARTED
+                "BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR " + InnoDbErrors.NO_SUCH_THREAD + ", "
+                        + InnoDbErrors.NOT_OWNER_OF_THREAD + " BEGIN END; IF ABS(" + ConnectionOwners.SERVER_STARTED
                         + " - "
                         + owner.serverStarted() + ") < 2 THEN KILL HARD CONNECTION " + owner.connectionId()
                         + "; END IF; END");
@@ -271,8 +271,8 @@ final class MariaDbUndoSession implements UndoSession {
         try {
             execute(other, "KILL CONNECTION " + owner.connectionId());
         } catch (SQLException e) {
-            if (!MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_THREAD)
-                    && !MariaDbErrors.is(e, MariaDbErrors.NOT_OWNER_OF_THREAD)) {
+            if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_THREAD)
+                    && !InnoDbErrors.is(e, InnoDbErrors.NOT_OWNER_OF_THREAD)) {
                 throw e;
             }
         }
@@ -280,8 +280,8 @@ final class MariaDbUndoSession implements UndoSession {
 
     @Override
     public void cancel() throws SQLException {
-        try (MariaDbInspection inspection =
-                MariaDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection inspection =
+                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
             inspection.cancel(owner);
         }
     }
@@ -301,7 +301,7 @@ final class MariaDbUndoSession implements UndoSession {
     @Override
     public boolean isRejectedByServer(SQLException error) {
         try {
-            return MariaDbErrors.isRefusal(error) && !connection.isClosed();
+            return InnoDbErrors.isRefusal(error) && !connection.isClosed();
         } catch (SQLException broken) {
             return false;
         }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * begin with {@code nemcon_}, and adds an invisible column to each of them. There are no transactions for such
  * statements, so an installation that was broken off can be run again.
  */
-public final class MariaDbUndoSchema implements UndoSchema {
+public final class InnoDbUndoSchema implements UndoSchema {
 
     /** The error code of a vote whose branch has a row already, as after its undo. */
     public static final int UNDONE_BEFORE = 30_302;

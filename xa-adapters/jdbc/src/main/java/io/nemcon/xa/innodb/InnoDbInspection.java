@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A side connection, over which the server is asked about branches and told to end them. Every answer has a
  * time limit. Not thread-safe; after an exception that is no refusal it can't be used any more.
  */
-final class MariaDbInspection implements ServerAnswers, SharedSession.User, AutoCloseable {
+final class InnoDbInspection implements ServerAnswers, SharedSession.User, AutoCloseable {
 
     private static final Pattern MICROSECONDS = Pattern.compile("[0-9]{1,18}");
 
@@ -38,7 +38,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
     private final Connection connection;
     private long serverStarted;
 
-    private MariaDbInspection(Connection connection) {
+    private InnoDbInspection(Connection connection) {
         this.connection = connection;
     }
 
@@ -48,10 +48,10 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
      * @throws SQLException if there is no answer in this time, or the server is read-only, so that it can't end
      *     branches
      */
-    static MariaDbInspection open(AdapterSettings settings, long timeoutMs) throws SQLException {
+    static InnoDbInspection open(AdapterSettings settings, long timeoutMs) throws SQLException {
 
         String millis = Long.toString(Math.max(1, Math.min(timeoutMs, Integer.MAX_VALUE)));
-        MariaDbInspection inspection = new MariaDbInspection(settings.connect(
+        InnoDbInspection inspection = new InnoDbInspection(settings.connect(
                 SideConnections.Purpose.RECOVERY,
                 timeoutMs,
                 Map.of("connectTimeout", millis, "socketTimeout", millis)));
@@ -108,7 +108,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
     }
 
     private String xidOf(BranchId branch) throws SQLException {
-        return isMySql() ? MySqlXids.literal(branch) : MariaDbXid.literal(branch);
+        return isMySql() ? MySqlXids.literal(branch) : InnoDbXid.literal(branch);
     }
 
     /**
@@ -126,7 +126,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
                 : "1"
                         .equals(text(
                                 "BEGIN NOT ATOMIC DECLARE gone BOOLEAN DEFAULT FALSE; DECLARE CONTINUE HANDLER FOR "
-                                        + MariaDbErrors.NO_SUCH_THREAD + " SET gone = TRUE; KILL HARD CONNECTION "
+                                        + InnoDbErrors.NO_SUCH_THREAD + " SET gone = TRUE; KILL HARD CONNECTION "
                                         + owner.connectionId()
                                         + "; SELECT gone; END"));
         if (gone) {
@@ -147,7 +147,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
             execute("KILL CONNECTION " + owner.connectionId());
             return false;
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_THREAD)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_THREAD)) {
                 return true;
             }
             throw e;
@@ -179,7 +179,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
         try {
             execute((isMySql() ? "KILL QUERY " : "KILL HARD QUERY ") + owner.connectionId());
         } catch (SQLException e) {
-            if (!MariaDbErrors.is(e, MariaDbErrors.NOT_OWNER_OF_THREAD) || !cancelGuardWait(owner)) {
+            if (!InnoDbErrors.is(e, InnoDbErrors.NOT_OWNER_OF_THREAD) || !cancelGuardWait(owner)) {
                 throw e;
             }
         }
@@ -279,7 +279,7 @@ final class MariaDbInspection implements ServerAnswers, SharedSession.User, Auto
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(table.rows(keys))) {
             while (rows.next()) {
-                BranchId key = MariaDbXid.fromKey(rows.getBytes(1));
+                BranchId key = InnoDbXid.fromKey(rows.getBytes(1));
                 if (key != null) {
                     Owner owner = new Owner(rows.getLong(2), rows.getLong(3));
                     long ageMs = TimeUnit.MICROSECONDS.toMillis(rows.getLong(5));

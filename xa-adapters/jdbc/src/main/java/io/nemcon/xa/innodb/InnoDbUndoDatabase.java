@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * One MariaDB or MySQL database in undo mode: no XA is asked of it. Like {@link MariaDbDatabase}, it never decides a
  * transaction by its own commit. Thread-safe.
  */
-final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
+final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     /** Phase two of many branches costs the server little more than that of one. */
     private static final Duration COMMITS_GATHER = Duration.ofMillis(10);
 
     private final AdapterSettings settings;
     private final boolean readsMayWrite;
-    private final MariaDbUndoLog log;
+    private final InnoDbUndoLog log;
     private final Settler settler;
     private final LogPlace place;
     private final ConnectionOwners owners = new ConnectionOwners();
@@ -61,24 +61,24 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
     /** Whether a writer that waits for a branch may keep it from being committed: see {@link RowLogging}. */
     private volatile boolean triggersLock;
 
-    private MariaDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
+    private InnoDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
         this.server = new InnoDbServerWatch(settings);
-        this.snapshots = MariaDbInspection.snapshotCounter(settings);
+        this.snapshots = InnoDbInspection.snapshotCounter(settings);
         this.lockWaits = new DatabaseLockWaits(
-                settings, MariaDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
+                settings, InnoDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
         this.settings = settings;
         this.readsMayWrite = readsMayWrite;
-        this.log = new MariaDbUndoLog(settings);
-        this.place = new LogPlace(MariaDbUndoLog.databaseOf(settings));
+        this.log = new InnoDbUndoLog(settings);
+        this.place = new LogPlace(InnoDbUndoLog.databaseOf(settings));
         this.settler = new Settler(settings, log, COMMITS_GATHER);
         this.numbers = new VoteNumbers(place.prefix());
     }
 
     /** Asks the server whether it can do its part; whether the undo log is there is asked again and again. */
-    static MariaDbUndoDatabase check(AdapterSettings settings) throws SQLException {
-        MariaDbFacts asked = MariaDbFacts.of(settings);
+    static InnoDbUndoDatabase check(AdapterSettings settings) throws SQLException {
+        InnoDbFacts asked = InnoDbFacts.of(settings);
         asked.require(settings);
-        return new MariaDbUndoDatabase(settings, asked.readsMayWrite(), asked.isMySql());
+        return new InnoDbUndoDatabase(settings, asked.readsMayWrite(), asked.isMySql());
     }
 
     @Override
@@ -95,14 +95,14 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
             server.beforeBranch();
             Connection connection = Drivers.own(borrowed.connection(), settings.url());
             rowLogging.prefer(connection);
-            MariaDbWork work = new MariaDbWork(
+            InnoDbWork work = new InnoDbWork(
                     readOnlyHint.isEnforced(context, borrowed),
                     readsMayWrite,
                     this::beforeDecidedRows,
                     log.newTables(),
                     new UncapturedWrites(connection, place.database(), log.checkedTables()));
             Owner owner = owners.of(connection);
-            MariaDbUndoSession session = new MariaDbUndoSession(
+            InnoDbUndoSession session = new InnoDbUndoSession(
                     id,
                     connection,
                     owner,
@@ -134,7 +134,7 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
         settler.awaitPendingCommits();
         Connection own = Drivers.own(connection, settings.url());
         rowLogging.prefer(own);
-        MariaDbUndoSession.leave(own, place);
+        InnoDbUndoSession.leave(own, place);
     }
 
     /** In MySQL the undo log draws its numbers from an AUTO_INCREMENT column. */
@@ -150,13 +150,13 @@ final class MariaDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner,
 
     @Override
     public void cleanSession(Connection connection) throws SQLException {
-        MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
+        InnoDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
     }
 
     /** A vote leaves a savepoint for the next branch, which a commit or rollback would remove. */
     @Override
     public void beforeOwnTransactions(Connection connection) throws SQLException {
-        MariaDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
+        InnoDbUndoSession.leave(Drivers.own(connection, settings.url()), place);
     }
 
     @Override

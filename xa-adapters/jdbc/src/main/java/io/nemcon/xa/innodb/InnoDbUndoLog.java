@@ -8,9 +8,9 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
-import io.nemcon.xa.internal.DatabaseRisks;
-import io.nemcon.xa.innodb.undo.MariaDbUndoSchema;
+import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
 import io.nemcon.xa.innodb.undo.NewTables;
+import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.UndoLog;
@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  * The undo log in MariaDB. Whatever changes it is a procedure there, which runs with the rights of whoever installed
  * it; of the tables the application's user sees a view alone. So all of this can be done by hand as well. Thread-safe.
  */
-final class MariaDbUndoLog implements UndoLog {
+final class InnoDbUndoLog implements UndoLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MariaDbUndoLog.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InnoDbUndoLog.class);
 
     private static final String FIX = "run nemcon undo install";
 
@@ -70,7 +70,7 @@ final class MariaDbUndoLog implements UndoLog {
 
     private final ReachedNumber reached = new ReachedNumber();
 
-    MariaDbUndoLog(AdapterSettings settings) {
+    InnoDbUndoLog(AdapterSettings settings) {
         this.resource = settings.name();
         this.risks = new DatabaseRisks(settings);
         this.user = settings.user() == null ? "USER" : settings.user();
@@ -160,7 +160,7 @@ final class MariaDbUndoLog implements UndoLog {
     /** Gtrid and bqual of each, one after the other. */
     private static byte[] keys(List<BranchId> branches) {
         ByteBuffer keys = ByteBuffer.allocate(branches.size() * BLOCK);
-        branches.forEach(branch -> keys.put(MariaDbXid.keyBytes(branch)));
+        branches.forEach(branch -> keys.put(InnoDbXid.keyBytes(branch)));
         return keys.array();
     }
 
@@ -263,7 +263,7 @@ final class MariaDbUndoLog implements UndoLog {
             statement.execute("SET SESSION innodb_lock_wait_timeout = 1");
             return removal.run(connection);
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.WAITED_TOO_LONG) || MariaDbErrors.is(e, MariaDbErrors.DEADLOCK)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.WAITED_TOO_LONG) || InnoDbErrors.is(e, InnoDbErrors.DEADLOCK)) {
                 return 0; // the procedure has rolled back, and the next call finds the same rows
             }
             throw e;
@@ -349,10 +349,10 @@ final class MariaDbUndoLog implements UndoLog {
                             + reinstall(connection)
                     : "";
         } catch (SQLException e) {
-            if (MariaDbErrors.is(e, MariaDbErrors.NO_SUCH_ROUTINE)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_ROUTINE)) {
                 return "there is no undo log in this database; " + FIX;
             }
-            if (MariaDbErrors.is(e, MariaDbErrors.ROUTINE_REFUSED)) {
+            if (InnoDbErrors.is(e, InnoDbErrors.ROUTINE_REFUSED)) {
                 return "this user may not use the undo log (" + errorMessage(e) + "); " + FIX + " --grant-to " + user;
             }
             throw e;
@@ -362,12 +362,12 @@ final class MariaDbUndoLog implements UndoLog {
     /** Describes what an undo log of an earlier release cannot do until it is installed again. */
     static List<String> limitations(Connection connection) throws SQLException {
         List<String> found = new ArrayList<>();
-        if (!hasRow(connection, MariaDbUndoSchema.HAS_RECORD_INTENT)) {
+        if (!hasRow(connection, InnoDbUndoSchema.HAS_RECORD_INTENT)) {
             found.add("the undo log lacks the procedure nemcon_record_intent, or this user may not call it, so"
                     + " that a procedure's commit before a kill is neither undone nor reported, and the log may be"
                     + " written on a former primary after a switchover");
         }
-        if (hasRow(connection, MariaDbUndoSchema.LOSES_NOTIFICATIONS)) {
+        if (hasRow(connection, InnoDbUndoSchema.LOSES_NOTIFICATIONS)) {
             found.add("the undo log was installed by an earlier release, so a writer that waits for a transaction can"
                     + " miss its end, and then delays its undo until innodb_lock_wait_timeout");
         }
@@ -421,12 +421,12 @@ final class MariaDbUndoLog implements UndoLog {
 
     @Override
     public boolean isRejectedByServer(SQLException error) {
-        return MariaDbErrors.isRefusal(error);
+        return InnoDbErrors.isRefusal(error);
     }
 
     @Override
     public String errorMessage(SQLException error) {
-        return MariaDbErrors.message(error);
+        return InnoDbErrors.message(error);
     }
 
     @Override
@@ -436,6 +436,6 @@ final class MariaDbUndoLog implements UndoLog {
 
     @Override
     public String manualCommitSql(BranchId branch) {
-        return "CALL " + place + "nemcon_commit(" + MariaDbXid.key(branch) + ")";
+        return "CALL " + place + "nemcon_commit(" + InnoDbXid.key(branch) + ")";
     }
 }

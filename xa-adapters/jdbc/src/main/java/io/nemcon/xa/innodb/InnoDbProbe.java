@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the doctor examine MariaDB. Any statement but a plain read makes a branch one that writes: its witness, if
  * nothing else.
  */
-class MariaDbProbe implements Examinee {
+class InnoDbProbe implements Examinee {
 
     private final AdapterSettings settings;
 
@@ -27,7 +27,7 @@ class MariaDbProbe implements Examinee {
 
     private String missingTable = "";
 
-    MariaDbProbe(AdapterSettings settings) {
+    InnoDbProbe(AdapterSettings settings) {
         this.settings = settings;
     }
 
@@ -38,13 +38,13 @@ class MariaDbProbe implements Examinee {
 
     @Override
     public Facts facts() {
-        return MariaDbFacts.of(settings).facts();
+        return InnoDbFacts.of(settings).facts();
     }
 
     @Override
     public void write(Connection handle) throws SQLException {
         execute(handle, "DO 0");
-        try (MariaDbInspection server = open()) {
+        try (InnoDbInspection server = open()) {
             witnessed = hasMarkerTable(server);
             missingTable = witnessed ? "" : createMarkerTable(server);
         }
@@ -56,19 +56,19 @@ class MariaDbProbe implements Examinee {
     }
 
     /** Returns the statement that creates the table of commit markers; empty if the URL names no schema for it. */
-    String createMarkerTable(MariaDbInspection server) throws SQLException {
+    String createMarkerTable(InnoDbInspection server) throws SQLException {
         WitnessTable table = table(server);
         return table == null ? "" : table.create();
     }
 
-    boolean hasMarkerTable(MariaDbInspection server) throws SQLException {
+    boolean hasMarkerTable(InnoDbInspection server) throws SQLException {
         WitnessTable table = table(server);
         return table != null && server.isThere(table);
     }
 
-    void deleteMarker(MariaDbInspection server, BranchId branch) throws SQLException {
+    void deleteMarker(InnoDbInspection server, BranchId branch) throws SQLException {
         server.execute("DELETE FROM " + Objects.requireNonNull(table(server)).name() + " WHERE branch = "
-                + MariaDbXid.key(branch));
+                + InnoDbXid.key(branch));
     }
 
     final AdapterSettings settings() {
@@ -92,7 +92,7 @@ class MariaDbProbe implements Examinee {
     /** Waits first for the session to end by itself: ending it by force leaves a line in the server's log. */
     @Override
     public void endSession(String session) throws SQLException {
-        try (MariaDbInspection server = open()) {
+        try (InnoDbInspection server = open()) {
             Owner owner = new Owner(Long.parseLong(session), server.serverStarted());
             Deadline bySelf = new Deadline(settings.verifyTimeout().dividedBy(2));
             while (server.sees(owner) && bySelf.pause()) {
@@ -122,19 +122,19 @@ class MariaDbProbe implements Examinee {
     /** Removes the branch's witness, which no agent would ever do. */
     @Override
     public void cleanUp(BranchId branch) throws SQLException {
-        try (MariaDbInspection server = open()) {
+        try (InnoDbInspection server = open()) {
             if (hasMarkerTable(server)) {
                 deleteMarker(server, branch);
             }
         }
     }
 
-    private @Nullable WitnessTable table(MariaDbInspection server) throws SQLException {
+    private @Nullable WitnessTable table(InnoDbInspection server) throws SQLException {
         return WitnessTable.of(settings, server.text("SELECT DATABASE()"));
     }
 
-    final MariaDbInspection open() throws SQLException {
-        return MariaDbInspection.open(settings, settings.verifyTimeout().toMillis());
+    final InnoDbInspection open() throws SQLException {
+        return InnoDbInspection.open(settings, settings.verifyTimeout().toMillis());
     }
 
     private static void execute(Connection handle, String sql) throws SQLException {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Classifies statements of MySQL and MariaDB by what they do to a transaction. Some are known to end it, and some are
  * known not to. All others, such as {@code CALL} and {@code EXECUTE}, may end it, and the caller has to allow for that.
  */
-final class MySqlStatements {
+final class InnoDbStatements {
 
     /** Triggers and stored functions cannot end a transaction, so these statements cannot either. */
     private static final Set<String> HARMLESS = Set.of("""
@@ -37,7 +37,7 @@ final class MySqlStatements {
     /** The start of a comment whose content the server executes. */
     private static final Pattern VERSIONED = Pattern.compile("/\\*M?!\\d*");
 
-    private MySqlStatements() {}
+    private InnoDbStatements() {}
 
     /** Returns the command by which this statement is known to end the transaction; empty if there is none. */
     static String endingCommand(String firstWord, String sql) {
