@@ -1,12 +1,12 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonSchemas.Doc;
-import io.nemcon.cli.group.JsonSchemas.Inline;
-import io.nemcon.cli.group.LedgerRefusals;
-import io.nemcon.cli.group.Page;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonSchemas.Doc;
+import io.nemcon.admin.group.JsonSchemas.Inline;
+import io.nemcon.admin.group.LedgerRefusals;
+import io.nemcon.admin.group.Page;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import java.time.Instant;

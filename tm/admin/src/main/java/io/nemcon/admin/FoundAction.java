@@ -1,10 +1,10 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.ActionJson;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Members;
+import io.nemcon.admin.group.ActionJson;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Members;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.server.peer.Founding;
 import io.nemcon.server.peer.PeerReport;

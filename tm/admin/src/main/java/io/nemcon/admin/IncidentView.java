@@ -1,11 +1,11 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.Advice;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Lookups;
-import io.nemcon.cli.group.TransactionJson;
-import io.nemcon.cli.group.TransactionView;
+import io.nemcon.admin.group.Advice;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Lookups;
+import io.nemcon.admin.group.TransactionJson;
+import io.nemcon.admin.group.TransactionView;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import java.util.List;

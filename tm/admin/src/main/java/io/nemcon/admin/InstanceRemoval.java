@@ -1,10 +1,10 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.ActionJson;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Operator;
+import io.nemcon.admin.group.ActionJson;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Operator;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.server.registry.InstanceDetails;

@@ -1,9 +1,9 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.ActionJson;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Operator;
+import io.nemcon.admin.group.ActionJson;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Operator;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 

@@ -1,7 +1,7 @@
 package io.nemcon.admin;
 
-import io.nemcon.cli.group.JsonSchemas.Doc;
-import io.nemcon.cli.group.JsonText;
+import io.nemcon.admin.group.JsonSchemas.Doc;
+import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.deadlock.BlockedTransaction;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.id.Gtrid;

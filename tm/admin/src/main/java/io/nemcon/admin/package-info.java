@@ -1,8 +1,8 @@
 /**
  * Health checks, views and actions for operators, which the command line and the HTTP API share. They send their
- * requests with {@link io.nemcon.cli.group.GroupClient}. New classes of this module belong here.
+ * requests with {@link io.nemcon.admin.group.GroupClient}.
  *
- * <p>May import: {@code admin.rules}, {@code cli.group}, {@code core}, {@code node}, {@code wire}, {@code server}.
+ * <p>May import: {@code admin.rules}, {@code admin.group}, {@code core}, {@code node}, {@code wire}, {@code server}.
  * Start reading at {@link io.nemcon.admin.HealthCheck}.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package io.nemcon.cli;
 
-import io.nemcon.agent.cli.AgentCommand;
+import io.nemcon.daemon.agent.AgentCommand;
 import io.nemcon.cli.audit.AuditCommand;
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.cli.config.ConfigCommand;
@@ -24,7 +24,7 @@ import io.nemcon.cli.operator.TransferLeaderCommand;
 import io.nemcon.cli.operator.TxCommand;
 import io.nemcon.cli.outbox.OutboxCommand;
 import io.nemcon.cli.redo.RedoCommand;
-import io.nemcon.cli.server.ServerCommand;
+import io.nemcon.daemon.server.ServerCommand;
 import io.nemcon.cli.setup.CertificateCommand;
 import io.nemcon.cli.setup.CredentialCommand;
 import io.nemcon.cli.setup.InitCommand;

@@ -1,7 +1,7 @@
 package io.nemcon.demo;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;

@@ -1,10 +1,10 @@
 package io.nemcon.admin.tree;
 
-import io.nemcon.cli.group.JsonSchemas.Doc;
-import io.nemcon.cli.group.JsonSchemas.Inline;
-import io.nemcon.cli.group.JsonSchemas.OneOf;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Page;
+import io.nemcon.admin.group.JsonSchemas.Doc;
+import io.nemcon.admin.group.JsonSchemas.Inline;
+import io.nemcon.admin.group.JsonSchemas.OneOf;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Page;
 import io.nemcon.server.tree.Acl;
 import io.nemcon.server.tree.Identity;
 import io.nemcon.server.tree.Node;

@@ -1,8 +1,8 @@
 package io.nemcon.admin.tree;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.Page;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.Page;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.text.Durations;
 import io.nemcon.server.tree.Node;

@@ -1,11 +1,11 @@
 package io.nemcon.cli.audit;
 
 import io.nemcon.admin.AuditPage;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.LedgerRefusals;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.LedgerRefusals;
 import io.nemcon.cli.node.Moment;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.GroupTask;

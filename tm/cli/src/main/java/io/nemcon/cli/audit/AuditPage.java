@@ -1,10 +1,10 @@
 package io.nemcon.cli.audit;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Page;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Page;
 import io.nemcon.core.protocol.Answer.AuditRow;
 import java.io.IOException;
 

@@ -1,7 +1,7 @@
 /**
  * {@code nemcon audit}: what operators did, when and why, as the group keeps it.
  *
- * <p>May import: {@code core}, {@code cli.group}, {@code cli.node}, {@code cli.operator}. Start reading at {@link
+ * <p>May import: {@code core}, {@code admin.group}, {@code cli.node}, {@code cli.operator}. Start reading at {@link
  * io.nemcon.cli.audit.AuditPage}.
  */
 @NullMarked

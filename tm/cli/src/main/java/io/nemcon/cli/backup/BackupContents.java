@@ -1,7 +1,7 @@
 package io.nemcon.cli.backup;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.group.JsonText;
+import io.nemcon.admin.group.JsonText;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.protocol.Answer;

@@ -1,9 +1,9 @@
 package io.nemcon.cli.backup;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.NodeStatusClient;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.NodeStatusClient;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.NodeStatus;

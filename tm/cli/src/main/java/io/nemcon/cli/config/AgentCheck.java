@@ -1,8 +1,8 @@
 package io.nemcon.cli.config;
 
 import io.nemcon.agent.ResourceAddress;
-import io.nemcon.agent.cli.AgentConfig;
-import io.nemcon.agent.cli.StandingAgent;
+import io.nemcon.daemon.agent.AgentConfig;
+import io.nemcon.daemon.agent.StandingAgent;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.innodb.MySqlAdapter;

@@ -1,6 +1,6 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.agent.cli.AgentConfig;
+import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.core.text.Plurals;

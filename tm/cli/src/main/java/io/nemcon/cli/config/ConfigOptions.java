@@ -1,6 +1,6 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.agent.cli.AgentConfig;
+import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.server.config.ConfigKey;
 import io.nemcon.wire.config.KnownSettings;
 import io.nemcon.wire.config.TextFile;

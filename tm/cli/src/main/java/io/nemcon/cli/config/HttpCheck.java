@@ -1,6 +1,6 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.cli.http.HttpPorts;
+import io.nemcon.daemon.http.HttpPorts;
 import io.nemcon.server.config.HttpConfig;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;

@@ -1,7 +1,7 @@
 /**
  * {@code nemcon config}: checks and shows the configuration of a node or an agent without starting it.
  *
- * <p>May import: {@code wire}, {@code server}, {@code agent.cli}, {@code cli.context}, {@code cli.http}, {@code
+ * <p>May import: {@code wire}, {@code server}, {@code daemon.agent}, {@code cli.context}, {@code daemon.http}, {@code
  * cli.login}, picocli. Start reading at {@link io.nemcon.cli.config.ConfigCheckCommand}.
  */
 @NullMarked

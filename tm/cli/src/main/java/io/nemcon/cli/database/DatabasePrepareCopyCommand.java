@@ -2,8 +2,8 @@ package io.nemcon.cli.database;
 
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.GroupOptions;
 import io.nemcon.cli.operator.Text;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.database;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.GroupOptions;
 import io.nemcon.core.text.Plurals;

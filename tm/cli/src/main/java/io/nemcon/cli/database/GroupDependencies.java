@@ -1,9 +1,9 @@
 package io.nemcon.cli.database;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Operator;
-import io.nemcon.cli.group.RemoveAction;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Operator;
+import io.nemcon.admin.group.RemoveAction;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;

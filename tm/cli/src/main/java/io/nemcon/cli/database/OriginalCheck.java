@@ -1,9 +1,9 @@
 package io.nemcon.cli.database;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Lookups;
-import io.nemcon.cli.group.ResourceView;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Lookups;
+import io.nemcon.admin.group.ResourceView;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.xa.inventory.Obstacle;

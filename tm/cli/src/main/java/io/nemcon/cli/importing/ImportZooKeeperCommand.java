@@ -1,11 +1,11 @@
 package io.nemcon.cli.importing;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Operator;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Operator;
 import io.nemcon.cli.operator.AnyPerson;
 import io.nemcon.cli.operator.GroupTask;
 import io.nemcon.cli.operator.Text;

@@ -1,6 +1,6 @@
 package io.nemcon.cli.importing;
 
-import io.nemcon.cli.group.GroupClient;
+import io.nemcon.admin.group.GroupClient;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.core.text.Sizes;

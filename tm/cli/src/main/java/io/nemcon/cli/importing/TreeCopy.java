@@ -1,8 +1,8 @@
 package io.nemcon.cli.importing;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.protocols.zookeeper.ZooKeeperSource;
 import io.nemcon.server.tree.ImportedNode;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.node;
 
-import io.nemcon.cli.group.ActivityJson.Application;
-import io.nemcon.cli.group.ActivityJson.ApplicationRisk;
+import io.nemcon.admin.group.ActivityJson.Application;
+import io.nemcon.admin.group.ActivityJson.ApplicationRisk;
 import io.nemcon.cli.operator.Table;
 import io.nemcon.core.text.Plurals;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.watch.LastingWatch;
 import io.nemcon.core.protocol.Topics;

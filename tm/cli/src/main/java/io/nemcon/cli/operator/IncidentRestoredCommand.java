@@ -1,10 +1,10 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.admin.RestoreDeclaration;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import java.io.IOException;
 import java.io.PrintWriter;

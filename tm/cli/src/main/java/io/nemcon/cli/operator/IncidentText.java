@@ -1,7 +1,7 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.admin.IncidentView;
-import io.nemcon.cli.group.Advice;
+import io.nemcon.admin.group.Advice;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.text.Plurals;

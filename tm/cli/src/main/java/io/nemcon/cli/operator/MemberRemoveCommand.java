@@ -1,6 +1,6 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.server.members.MemberRequest;
 import picocli.CommandLine.Command;
 

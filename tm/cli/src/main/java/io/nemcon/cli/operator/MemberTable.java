@@ -1,6 +1,6 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.Members;
+import io.nemcon.admin.group.Members;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.server.raft.RaftMembers.Member;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.Operator;
+import io.nemcon.admin.group.Operator;
 import io.nemcon.core.protocol.Command;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

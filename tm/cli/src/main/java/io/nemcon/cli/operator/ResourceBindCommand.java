@@ -1,9 +1,9 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.OperatorCommand.BindResource;
 import java.io.IOException;

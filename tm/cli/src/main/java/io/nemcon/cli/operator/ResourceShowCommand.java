@@ -1,12 +1,12 @@
 package io.nemcon.cli.operator;
 
 import io.nemcon.admin.HealthCheck;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Lookups;
-import io.nemcon.cli.group.ResourceView;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Lookups;
+import io.nemcon.admin.group.ResourceView;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Answer.SessionInfo;

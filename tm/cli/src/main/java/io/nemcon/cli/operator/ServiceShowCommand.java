@@ -1,13 +1,13 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.Listings;
-import io.nemcon.cli.group.Page;
-import io.nemcon.cli.group.ServiceJson;
-import io.nemcon.cli.group.ServiceView;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Listings;
+import io.nemcon.admin.group.Page;
+import io.nemcon.admin.group.ServiceJson;
+import io.nemcon.admin.group.ServiceView;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Command.UpdateForeign;

@@ -1,10 +1,10 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Listings;
-import io.nemcon.cli.group.Page;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Listings;
+import io.nemcon.admin.group.Page;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
 import java.io.IOException;

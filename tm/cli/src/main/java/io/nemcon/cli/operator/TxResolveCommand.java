@@ -1,11 +1,11 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.ExitCodes;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.JsonText;
-import io.nemcon.cli.group.ResolveAction;
-import io.nemcon.cli.group.TxId;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.ExitCodes;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.ResolveAction;
+import io.nemcon.admin.group.TxId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;

@@ -3,9 +3,9 @@
  * settle what agents can't decide.
  *
  * <p>May import: {@code core}, {@code node}, {@code wire}, {@code client.group}, {@code client.watch}, {@code server},
- * {@code cli.node}, {@code cli.group},
+ * {@code cli.node}, {@code admin.group},
  * {@code cli.context}. Start reading at {@link
- * io.nemcon.cli.operator.TxCommand}. What the commands ask and write is in {@code cli.group}.
+ * io.nemcon.cli.operator.TxCommand}. What the commands ask and write is in {@code admin.group}.
  */
 @NullMarked
 package io.nemcon.cli.operator;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.nemcon.cli.context.SecurityOptions;
-import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.cli.operator.IncidentCommand;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import io.nemcon.wire.WireSecurity;
 /**
  * Client for the status of single nodes, under its former name.
  *
- * @deprecated use {@link io.nemcon.cli.group.NodeStatusClient}
+ * @deprecated use {@link io.nemcon.admin.group.NodeStatusClient}
  */
 @Deprecated
-public final class NodeStatusClient extends io.nemcon.cli.group.NodeStatusClient {
+public final class NodeStatusClient extends io.nemcon.admin.group.NodeStatusClient {
 
     public NodeStatusClient(WireSecurity security) {
         super(security);

@@ -1,7 +1,7 @@
 /**
  * Former names of commands that programs may have linked. Each is deprecated and names its successor.
  *
- * <p>May import: {@code wire}, {@code cli.server}, {@code cli.node}, {@code cli.group}, {@code cli.context}.
+ * <p>May import: {@code wire}, {@code daemon.server}, {@code cli.node}, {@code admin.group}, {@code cli.context}.
  */
 @NullMarked
 package io.nemcon.server.cli;

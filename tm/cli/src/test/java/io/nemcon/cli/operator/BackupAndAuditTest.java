@@ -2,6 +2,7 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.cli.audit.AuditCommand;
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.core.id.Gtrid;

@@ -3,13 +3,14 @@ package io.nemcon.cli.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.admin.GroupNodes;
 import io.nemcon.admin.HealthCheck;
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.cli.MainCommand;
-import io.nemcon.cli.group.Advice;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.Lookups;
+import io.nemcon.admin.group.Advice;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Lookups;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;

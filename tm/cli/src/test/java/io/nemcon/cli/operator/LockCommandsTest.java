@@ -2,7 +2,8 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.cli.group.ExitCodes;
+import io.nemcon.daemon.OperatedNode;
+import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockCommand.Acquire;
 import io.nemcon.core.protocol.LockWant;

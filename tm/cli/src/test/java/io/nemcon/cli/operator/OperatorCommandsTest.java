@@ -2,6 +2,7 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Health;

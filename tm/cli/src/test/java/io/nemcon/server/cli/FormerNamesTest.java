@@ -31,7 +31,7 @@ class FormerNamesTest {
     void aCommandUnderItsFormerNameIsTheSameCommand() {
         Map<Object, Object> successors = Map.of(
                 new NemconCommand(), new MainCommand(),
-                new ServerCommand(), new io.nemcon.cli.server.ServerCommand(),
+                new ServerCommand(), new io.nemcon.daemon.server.ServerCommand(),
                 new StatusCommand(), new io.nemcon.cli.node.StatusCommand(),
                 new LockCommand(), new LockSubcommands(),
                 new TransferLeaderCommand(), new io.nemcon.cli.operator.TransferLeaderCommand());

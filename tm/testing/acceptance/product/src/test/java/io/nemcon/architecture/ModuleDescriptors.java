@@ -23,7 +23,7 @@ record ModuleDescriptors(Map<String, Map<String, Set<String>>> modules) {
 
     /** Packages of the command line, in spite of their names. */
     private static final Set<String> OF_THE_COMMAND_LINE =
-            Set.of("io.nemcon.agent.cli", "io.nemcon.server.cli", "io.nemcon.server.cli.operator");
+            Set.of("io.nemcon.server.cli", "io.nemcon.server.cli.operator");
 
     static ModuleDescriptors read() {
         Map<String, Map<String, Set<String>>> modules = new HashMap<>();

@@ -50,7 +50,7 @@ class ModulesTest {
             .layer("xa")
             .definedBy("io.nemcon.xa..", "io.nemcon.jms..")
             .layer("cli")
-            .definedBy("io.nemcon.admin..", "io.nemcon.cli..", "io.nemcon.agent.cli..", "io.nemcon.server.cli..")
+            .definedBy("io.nemcon.admin..", "io.nemcon.daemon..", "io.nemcon.cli..", "io.nemcon.server.cli..")
             .layer("demo")
             .definedBy("io.nemcon.demo..", "io.nemcon.samples", "io.nemcon.harness..")
             .layer("fixtures")

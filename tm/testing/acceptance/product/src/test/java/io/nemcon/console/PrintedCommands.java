@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Runs the commands that the console prints, as a person does who pastes them into a shell. */
 final class PrintedCommands {
 
-    private static final Path CONSOLE = Path.of("../../../../tm/daemon/src/main/resources/io/nemcon/cli/console");
+    private static final Path CONSOLE = Path.of("../../../../tm/daemon/src/main/resources/io/nemcon/daemon/console");
     private static final Pattern COMMAND = Pattern.compile("(?<=[`\">])nemcon [a-z-]+(?: [a-z]+)?");
 
     private final String nodes;

@@ -1,7 +1,7 @@
 package io.nemcon.benchmarks.metrics;
 
-import io.nemcon.cli.http.HttpPorts;
-import io.nemcon.cli.metrics.NodeMeters;
+import io.nemcon.daemon.http.HttpPorts;
+import io.nemcon.daemon.metrics.NodeMeters;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;

@@ -1,6 +1,6 @@
 package io.nemcon.harness.group;
 
-import io.nemcon.cli.group.NodeStatusClient;
+import io.nemcon.admin.group.NodeStatusClient;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.log.Role;
 import io.nemcon.wire.WireEndpoint;

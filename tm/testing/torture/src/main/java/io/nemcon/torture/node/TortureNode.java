@@ -1,6 +1,6 @@
 package io.nemcon.torture.node;
 
-import io.nemcon.cli.server.ServedNode;
+import io.nemcon.daemon.server.ServedNode;
 import io.nemcon.fixtures.process.ParentPipe;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;

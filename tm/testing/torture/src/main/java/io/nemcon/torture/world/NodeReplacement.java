@@ -1,10 +1,10 @@
 package io.nemcon.torture.world;
 
 import io.nemcon.admin.ReplaceAction;
-import io.nemcon.cli.group.AskFailedException;
-import io.nemcon.cli.group.GroupClient;
-import io.nemcon.cli.group.MemberAction;
-import io.nemcon.cli.group.Operator;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.MemberAction;
+import io.nemcon.admin.group.Operator;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;

@@ -1,0 +1,348 @@
+package io.nemcon.admin.group;
+
+import io.nemcon.client.group.RemoteGroup;
+import io.nemcon.client.group.RemoteGroupConfig;
+import io.nemcon.client.group.WireLines;
+import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.deadlock.BlockedTransaction;
+import io.nemcon.core.deadlock.WaitCodec;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.PrimaryAnswer;
+import io.nemcon.core.protocol.AnswerCodec;
+import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.CommandCodec;
+import io.nemcon.core.protocol.DeciderQuery;
+import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.OperatorCommand;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.QueryCodec;
+import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.core.text.Durations;
+import io.nemcon.node.GroupException;
+import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.host.Host;
+import io.nemcon.node.recent.AgentReport;
+import io.nemcon.node.recent.OutboxProblem;
+import io.nemcon.node.recent.ReportHistory;
+import io.nemcon.node.recent.SessionClient;
+import io.nemcon.node.recent.TransactionEvent;
+import io.nemcon.server.members.MemberList;
+import io.nemcon.server.members.MemberRequest;
+import io.nemcon.server.registry.InstanceDetails;
+import io.nemcon.wire.WireEndpoint;
+import io.nemcon.wire.WireException;
+import io.nemcon.wire.WireLimits;
+import io.nemcon.wire.WireSecurity;
+import io.nemcon.wire.WireStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends an operator's request to the group's leader, as an application's client does, and waits for the answer. Says in
+ * exit codes and words what became of it. A request may be sent twice: every operator's command may be carried out
+ * twice without harm. Thread-safe.
+ */
+public final class GroupClient implements AutoCloseable {
+
+    /** How long one node may take to answer before another one is asked. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
+    private final List<WireEndpoint> endpoints;
+    private final WireSecurity security;
+    private final Duration timeout;
+    private final RemoteGroup group;
+    private final ReentrantLock lock = new ReentrantLock();
+    private @Nullable NodeStatusClient nodes;
+
+    /** @throws GroupException if a file of the security settings can't be used */
+    public GroupClient(List<WireEndpoint> nodes, WireSecurity security, Duration timeout) {
+        this.endpoints = List.copyOf(nodes);
+        this.security = security;
+        this.timeout = timeout;
+        this.group = new RemoteGroup(
+                Host.real(),
+                new RemoteGroupConfig("operator", nodes, timeout, ANSWER_TIMEOUT, timeout, List.of()),
+                new WireLines("operator", security, WireLimits.defaults()));
+    }
+
+    /** Runs a linearizable read. */
+    public <A extends Answer> A query(Query query, Class<A> type) throws AskFailedException, InterruptedException {
+        byte[] request = QueryCodec.encode(query);
+        return ask(LedgerProtocol.QUERY, request, false, answered -> type.cast(AnswerCodec.decode(answered.answer())));
+    }
+
+    /**
+     * Returns why the group refuses a command; empty if it was carried out, or would be with {@code dryRun}.
+     *
+     * @param subject names what the command changes, in the message of a lost answer
+     * @param lookup command line that shows whether it was changed
+     */
+    public String refusalOf(Command.FromOperator command, boolean dryRun, String subject, String lookup)
+            throws AskFailedException, InterruptedException {
+        if (dryRun) {
+            return query(new Query.Rehearse(command), Answer.Rehearsed.class).refusal();
+        }
+        Result result;
+        try {
+            result = ask(
+                    command.body() instanceof OperatorCommand.RemoveInstance
+                            ? LedgerProtocol.REMOVE_INSTANCE
+                            : LedgerProtocol.PROPOSE,
+                    CommandCodec.encode(command),
+                    true,
+                    answered -> ResultCodec.decode(answered.answer()));
+        } catch (AskFailedException failed) {
+            throw failed.exitCode() == ExitCodes.UNKNOWN_OUTCOME
+                    ? new AskFailedException(
+                            ExitCodes.UNKNOWN_OUTCOME,
+                            subject + ": " + failed.getMessage() + "; check with '" + lookup + "' when a leader is"
+                                    + " available. The command can safely be repeated")
+                    : failed;
+        }
+        if (result instanceof Result.Refused refused) {
+            return LedgerRefusals.forDisplay(refused.why());
+        }
+        if (result instanceof Result.Done
+                || result instanceof Result.Decided
+                || result instanceof Result.NotApplicable) {
+            return "";
+        }
+        throw new AskFailedException(ExitCodes.FAILED, "unexpected answer: " + result);
+    }
+
+    /** Asks the group something. */
+    public interface Question<T> {
+        T ask() throws AskFailedException, InterruptedException;
+    }
+
+    /**
+     * Asks what has become of something that was changed. If that fails, the change is made all the same, so it must
+     * not look like a request that was not carried out.
+     *
+     * @param done what was changed, for the message; empty if nothing was
+     */
+    public static <T> T askAfter(String done, Question<T> question) throws AskFailedException, InterruptedException {
+        try {
+            return question.ask();
+        } catch (AskFailedException failed) {
+            throw done.isEmpty()
+                    ? failed
+                    : new AskFailedException(
+                            ExitCodes.UNKNOWN_OUTCOME,
+                            done + ", but its result cannot be looked up now: " + failed.getMessage()
+                                    + ". The command can safely be repeated");
+        }
+    }
+
+    /**
+     * Lists or changes the group's members. The list says that it was changed also where an earlier attempt may have
+     * done it, so that the one that was answered found it done.
+     */
+    public MemberList members(MemberRequest request) throws AskFailedException, InterruptedException {
+        if (request.changes()) {
+            try {
+                return members(LedgerProtocol.MEMBERS_BY, request.toBytesWithPerson(), true);
+            } catch (AskFailedException failed) {
+                if (!isUnknownRequest(failed)) {
+                    throw failed;
+                } // by a node of the first release, which notes no person
+            }
+        }
+        return members(LedgerProtocol.MEMBERS, request.toBytes(), request.changes());
+    }
+
+    private MemberList members(int method, byte[] request, boolean changes)
+            throws AskFailedException, InterruptedException {
+        return ask(method, request, changes, answered -> {
+            MemberList list = MemberList.fromBytes(answered.answer());
+            boolean changed = list.changed() || changes && answered.maybeDoneBefore();
+            return new MemberList(changed, list.leader(), list.members());
+        });
+    }
+
+    private static boolean isUnknownRequest(Throwable failure) {
+        Throwable cause = failure;
+        while (cause != null && !(cause instanceof WireException)) {
+            cause = cause.getCause();
+        }
+        return cause instanceof WireException known && known.status() == WireStatus.UNKNOWN_METHOD;
+    }
+
+    /** Lists the members; null if no leader answers within this time. */
+    public @Nullable MemberList membersWithin(Duration waitTimeout) throws InterruptedException {
+        try {
+            byte[] answer = group.ask(
+                            LedgerProtocol.MEMBERS, MemberRequest.list().toBytes())
+                    .get(waitTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .answer();
+            return MemberList.fromBytes(answer);
+        } catch (ExecutionException | TimeoutException silent) {
+            return null;
+        }
+    }
+
+    /** Returns what the leader remembers of a transaction; nothing if it runs an older release. */
+    List<TransactionEvent> events(Gtrid gtrid) throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.EVENTS, LedgerProtocol.encodeGtrid(gtrid), TransactionEvent::decode)
+                .orElse(List.of());
+    }
+
+    /** Returns what agents have told the leader about these resources lately; nothing if it can't say. */
+    Map<ResourceName, AgentReport> reports(List<ResourceName> resources)
+            throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.REPORTS, LedgerProtocol.encodeResources(resources), AgentReport::decode)
+                .orElse(List.of())
+                .stream()
+                .collect(Collectors.toMap(AgentReport::resource, report -> report));
+    }
+
+    /** Returns what agents have told the leader about a resource in the last hour; null if it can't say. */
+    @Nullable
+    public ReportHistory history(ResourceName resource) throws AskFailedException, InterruptedException {
+        return askIfKnown(
+                        LedgerProtocol.REPORT_HISTORY,
+                        LedgerProtocol.encodeResource(resource),
+                        ReportHistory::fromBytes)
+                .orElse(null);
+    }
+
+    /** Returns the transactions that wait in databases; none if the leader's release does not know them. */
+    public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked)
+                .orElse(List.of());
+    }
+
+    /** Returns the databases whose standalone agent knows them by another name; none if the leader cannot tell. */
+    public List<PrimaryAnswer.Alias> aliases() throws AskFailedException, InterruptedException {
+        byte[] request = QueryCodec.encode(new DeciderQuery.Aliases());
+        return askIfKnown(LedgerProtocol.QUERY, request, answer -> ((PrimaryAnswer.Aliases) AnswerCodec.decode(answer))
+                        .aliases())
+                .orElse(List.of());
+    }
+
+    /** Returns the processes of these sessions, as far as the leader knows them. */
+    Map<SessionId, SessionClient> clientsOf(List<SessionId> sessions) throws AskFailedException, InterruptedException {
+        return askIfKnown(
+                        LedgerProtocol.SESSION_CLIENTS, LedgerProtocol.encodeSessions(sessions), SessionClient::decode)
+                .orElse(List.of())
+                .stream()
+                .collect(Collectors.toMap(SessionClient::session, client -> client));
+    }
+
+    /** Returns the details of those instances that exist; empty if the leader's release does not know them. */
+    public Optional<List<InstanceDetails>> detailsOf(List<InstanceKey> keys)
+            throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.INSTANCE_DETAILS, InstanceDetails.encodeKeys(keys), InstanceDetails::decode);
+    }
+
+    /** Returns the current problems of outboxes; none if the leader's release does not know them. */
+    public List<OutboxProblem> outboxProblems() throws AskFailedException, InterruptedException {
+        return askIfKnown(LedgerProtocol.OUTBOX_PROBLEMS, new byte[0], OutboxProblem::decode)
+                .orElse(List.of());
+    }
+
+    /** Sends a request that changes nothing, and that the leader refuses if it runs an older release. */
+    private <T> Optional<T> askIfKnown(int method, byte[] request, Function<byte[], T> decode)
+            throws AskFailedException, InterruptedException {
+        try {
+            return Optional.of(ask(method, request, false, answered -> decode.apply(answered.answer())));
+        } catch (AskFailedException failed) {
+            if (failed.exitCode() == ExitCodes.FAILED) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    /** @param changes whether the request changes something, so that its outcome is unknown if the answer is lost */
+    private <T> T ask(int method, byte[] request, boolean changes, Function<RemoteGroup.Answered, T> decode)
+            throws AskFailedException, InterruptedException {
+        try {
+            return decode.apply(group.ask(method, request).get());
+        } catch (ExecutionException failed) {
+            throw inWords(failed.getCause(), changes);
+        } catch (MalformedBytesException | IllegalArgumentException | ClassCastException otherVersion) {
+            throw new AskFailedException(
+                    changes ? ExitCodes.UNKNOWN_OUTCOME : ExitCodes.FAILED,
+                    "the node's answer can't be decoded, probably because it runs a different version: "
+                            + otherVersion.getMessage());
+        }
+    }
+
+    private AskFailedException inWords(@Nullable Throwable failure, boolean changes) {
+        if (!(failure instanceof GroupException known)) {
+            throw new IllegalStateException("internal error: a request failed with an unexpected exception", failure);
+        }
+        return switch (known.knowledge()) {
+            case REFUSED -> AskFailedException.refused(known);
+            case UNKNOWN ->
+                changes
+                        ? new AskFailedException(
+                                ExitCodes.UNKNOWN_OUTCOME,
+                                "no answer within " + Durations.exact(timeout.toMillis())
+                                        + ", so the change may or may not have been made ("
+                                        + group.describeNodes() + ")")
+                        : noLeader();
+            case NOT_DONE -> noLeader();
+        };
+    }
+
+    private AskFailedException noLeader() {
+        return new AskFailedException(
+                ExitCodes.NO_LEADER,
+                "no leader answered within " + Durations.exact(timeout.toMillis()) + " (" + group.describeNodes()
+                        + "); 'nemcon status' shows the nodes");
+    }
+
+    public RemoteGroup group() {
+        return group;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** Returns the nodes that it was given. */
+    public List<WireEndpoint> endpoints() {
+        return endpoints;
+    }
+
+    /** Returns a client that asks single nodes; closed with this one. */
+    public NodeStatusClient nodes() {
+        lock.lock();
+        try {
+            if (nodes == null) {
+                nodes = new NodeStatusClient(security);
+            }
+            return nodes;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        group.close();
+        lock.lock();
+        try {
+            if (nodes != null) {
+                nodes.close();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}

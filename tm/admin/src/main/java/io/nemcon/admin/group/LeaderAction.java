@@ -1,0 +1,42 @@
+package io.nemcon.admin.group;
+
+import io.nemcon.server.members.MemberList;
+import io.nemcon.server.members.MemberRequest;
+import io.nemcon.wire.WireEndpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transfer of leadership to another voter.
+ *
+ * @param begun whether another leader was wanted than there was
+ * @param missed who should have taken over and did not; null if all went well
+ */
+public record LeaderAction(
+        boolean dryRun,
+        boolean begun,
+        WireEndpoint before,
+        WireEndpoint leader,
+        @Nullable String missed) {
+
+    /** @param wanted the new leader; null for any voter that answers */
+    public static LeaderAction run(GroupClient client, Operator operator, @Nullable WireEndpoint wanted, boolean dryRun)
+            throws AskFailedException, InterruptedException {
+        MemberList before = client.members(
+                new MemberRequest(MemberRequest.Verb.TRANSFER, wanted, dryRun, operator.who(), operator.why()));
+        if (dryRun || !before.changed()) {
+            return new LeaderAction(dryRun, before.changed(), before.leader(), before.leader(), null);
+        }
+        // The leader answers nothing while it hands over, so the next answer tells who leads after that
+        WireEndpoint leader = GroupClient.askAfter(
+                before.leader() + " has begun the leadership transfer",
+                () -> client.members(MemberRequest.list()).leader());
+        boolean done = wanted == null ? !leader.equals(before.leader()) : leader.equals(wanted);
+        String missed = wanted == null ? "the other voter" : wanted.toString();
+        return new LeaderAction(false, true, before.leader(), leader, done ? null : missed);
+    }
+
+    public ActionJson.LeaderChanged json() {
+        return new ActionJson.LeaderChanged(
+                dryRun, null, null, new ActionJson.Transfer(before.toString(), leader.toString(), begun));
+    }
+}

@@ -1,0 +1,214 @@
+package io.nemcon.admin.group;
+
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.ServiceName;
+import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
+import io.nemcon.core.protocol.Answer.ResourceRow;
+import io.nemcon.core.protocol.Answer.TransactionInfo;
+import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.LockAnswer;
+import io.nemcon.core.protocol.LockAnswer.LockInfo;
+import io.nemcon.core.protocol.LockQuery;
+import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RegisteredInstance;
+import io.nemcon.core.protocol.RegistryAnswer;
+import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
+import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.Topics;
+import io.nemcon.node.recent.SessionClient;
+import io.nemcon.server.registry.InstanceDetails;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for a page of each list. {@code after} is what {@link Page#next} of the page before was; empty or 0 for the
+ * first page.
+ */
+public final class Listings {
+
+    private Listings() {}
+
+    private static <T> @Nullable String next(List<T> rows, boolean more, Function<T, Object> place) {
+        return more ? place.apply(rows.get(rows.size() - 1)).toString() : null;
+    }
+
+    /** Transactions that are not over, the oldest first. */
+    public static Page<TransactionInfo> transactions(GroupClient client, long after, int limit)
+            throws AskFailedException, InterruptedException {
+        Answer.Transactions page = client.query(new Query.Transactions(after, limit), Answer.Transactions.class);
+        return transactions(page.transactions(), page);
+    }
+
+    /** Those of them that fit. A leader of the first release gives pages that may have few rows, or none. */
+    public static Page<TransactionInfo> transactions(GroupClient client, Query.Search search)
+            throws AskFailedException, InterruptedException {
+        try {
+            Answer.Transactions page = client.query(search, Answer.Transactions.class);
+            return transactions(page.transactions(), page);
+        } catch (AskFailedException failed) {
+            if (failed.exitCode() != ExitCodes.FAILED) {
+                throw failed;
+            }
+            Answer.Transactions page =
+                    client.query(new Query.Transactions(search.after(), search.limit()), Answer.Transactions.class);
+            return transactions(
+                    page.transactions().stream()
+                            .filter(row -> fits(search, row))
+                            .toList(),
+                    page);
+        }
+    }
+
+    private static Page<TransactionInfo> transactions(List<TransactionInfo> rows, Answer.Transactions page) {
+        String next = next(page.transactions(), page.more(), TransactionInfo::place);
+        return Page.of(rows, next, TransactionJson.Transaction::of, TransactionJson.Transactions::new);
+    }
+
+    private static boolean fits(Query.Search search, TransactionInfo row) {
+        return (search.outcome() == null || search.outcome() == row.outcome())
+                && contains(row.owner(), search.owner())
+                && (search.resource().isEmpty()
+                        || row.resources().stream()
+                                .anyMatch(resource -> contains(resource.value(), search.resource())));
+    }
+
+    private static boolean contains(String name, String part) {
+        return name.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+    }
+
+    /** Incidents, the oldest first: the open ones, or the closed ones that are still kept. */
+    public static Page<IncidentInfo> incidents(GroupClient client, long after, int limit, boolean closed)
+            throws AskFailedException, InterruptedException {
+        Answer.Incidents page = client.query(new Query.Incidents(after, limit, closed), Answer.Incidents.class);
+        String next = next(page.incidents(), page.more(), IncidentInfo::incident);
+        return Page.of(page.incidents(), next, TransactionJson.Incident::of, TransactionJson.Incidents::new);
+    }
+
+    /** Applications and standalone agents that have a session, the oldest first, whose names contain this text. */
+    public static Page<Answer.SessionInfo> applications(GroupClient client, String name, long after, int limit)
+            throws AskFailedException, InterruptedException {
+        Query.requirePage(limit);
+        List<Answer.SessionInfo> rest = client.query(new Query.Sessions(), Answer.Sessions.class).sessions().stream()
+                .filter(one -> one.session().index() > after && contains(one.name(), name))
+                .sorted(Comparator.comparing(Answer.SessionInfo::session))
+                .toList();
+        List<Answer.SessionInfo> rows = rest.stream().limit(limit).toList();
+        String next = next(rows, rest.size() > limit, one -> one.session().index());
+        Map<SessionId, SessionClient> clients =
+                client.clientsOf(rows.stream().map(Answer.SessionInfo::session).toList());
+        return Page.of(
+                rows,
+                next,
+                one -> ActivityJson.Application.of(one, clients.get(one.session())),
+                ActivityJson.Applications::new);
+    }
+
+    /** All applications and standalone agents that have a session, the oldest first. */
+    public static List<ActivityJson.Application> allApplications(GroupClient client)
+            throws AskFailedException, InterruptedException {
+        List<Answer.SessionInfo> all = client.query(new Query.Sessions(), Answer.Sessions.class).sessions().stream()
+                .sorted(Comparator.comparing(Answer.SessionInfo::session))
+                .toList();
+        List<SessionId> sessions = all.stream().map(Answer.SessionInfo::session).toList();
+        Map<SessionId, SessionClient> clients = new HashMap<>();
+        for (int from = 0; from < sessions.size(); from += Query.PAGE_ROWS_MAX) {
+            clients.putAll(
+                    client.clientsOf(sessions.subList(from, Math.min(sessions.size(), from + Query.PAGE_ROWS_MAX))));
+        }
+        return all.stream()
+                .map(one -> ActivityJson.Application.of(one, clients.get(one.session())))
+                .toList();
+    }
+
+    /** Resources, by name. */
+    public static Page<ResourceView> resources(GroupClient client, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        ResourceName last = after.isEmpty() ? null : new ResourceName(after);
+        Answer.Resources page = client.query(new Query.Resources(last, limit), Answer.Resources.class);
+        String next = next(page.resources(), page.more(), ResourceRow::resource);
+        return Page.of(ResourceView.of(client, page.resources()), next, ResourceView::json, ReportJson.Resources::new);
+    }
+
+    /** Locks that somebody holds or waits for, by name. */
+    public static Page<LockInfo> locks(GroupClient client, String prefix, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        LockAnswer.Locks page = client.query(new LockQuery.Locks(prefix, after, limit), LockAnswer.Locks.class);
+        return locks(page.locks(), page);
+    }
+
+    /**
+     * Those that somebody waits for, without elections. A node of the first release gives pages that may have few rows,
+     * or none.
+     */
+    public static Page<LockInfo> awaitedLocks(GroupClient client, String prefix, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        try {
+            LockAnswer.Locks page = client.query(new LockQuery.Awaited(prefix, after, limit), LockAnswer.Locks.class);
+            return locks(page.locks(), page);
+        } catch (AskFailedException failed) {
+            if (failed.exitCode() != ExitCodes.FAILED) {
+                throw failed;
+            }
+            LockAnswer.Locks page = client.query(new LockQuery.Locks(prefix, after, limit), LockAnswer.Locks.class);
+            return locks(
+                    page.locks().stream()
+                            .filter(lock -> lock.waiterCount() > 0
+                                    && !lock.lock().value().startsWith(Topics.ELECTIONS))
+                            .toList(),
+                    page);
+        }
+    }
+
+    private static Page<LockInfo> locks(List<LockInfo> rows, LockAnswer.Locks page) {
+        return Page.of(rows, next(page.locks(), page.more(), LockInfo::lock), LockJson.Lock::of, LockJson.Locks::new);
+    }
+
+    /** Elections, by name. */
+    public static Page<LockInfo> elections(GroupClient client, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        String last = after.isEmpty() ? "" : Topics.ELECTIONS + after;
+        LockAnswer.Locks page =
+                client.query(new LockQuery.Locks(Topics.ELECTIONS, last, limit), LockAnswer.Locks.class);
+        String next = next(page.locks(), page.more(), LockJson::election);
+        return Page.of(page.locks(), next, LockJson.Election::of, LockJson.Elections::new);
+    }
+
+    /** Services, by name. */
+    public static Page<ServiceInfo> services(GroupClient client, String prefix, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        RegistryAnswer.Services page =
+                client.query(new RegistryQuery.Services(prefix, after, limit), RegistryAnswer.Services.class);
+        String next = next(page.services(), page.more(), ServiceInfo::service);
+        return Page.of(page.services(), next, ServiceJson.Service::of, ServiceJson.Services::new);
+    }
+
+    /** The instances of a service, by id. Fails if it has none. */
+    public static ServiceView instances(GroupClient client, ServiceName service, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        RegistryAnswer.Instances page =
+                client.query(new RegistryQuery.Instances(service, after, limit), RegistryAnswer.Instances.class);
+        if (page.instances().isEmpty() && after.isEmpty()) {
+            throw AskFailedException.missing(
+                    "service " + service + " has no registered instance: 'nemcon service list' shows all services");
+        }
+        String next = next(page.instances(), page.more(), row -> row.key().id());
+        List<InstanceKey> keys =
+                page.instances().stream().map(RegisteredInstance::key).toList();
+        Map<InstanceKey, InstanceDetails> details = client.detailsOf(keys).orElse(List.of()).stream()
+                .collect(Collectors.toMap(InstanceDetails::key, one -> one));
+        Page<RegisteredInstance> rows = Page.of(
+                page.instances(),
+                next,
+                row -> ServiceJson.Instance.of(row, details),
+                (all, more) -> new ServiceJson.Instances(service.value(), page.index(), all, more));
+        return new ServiceView(service, page.index(), rows, details);
+    }
+}

@@ -1,6 +1,0 @@
-/** The console: the pages in a browser for whoever is called when something is wrong. They ask {@code /api/v1}. */
-// May import: cli.http.
-@NullMarked
-package io.nemcon.cli.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package io.nemcon.daemon.metrics;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.nemcon.daemon.http.HttpAnswer;
+import io.nemcon.daemon.http.HttpAsk;
+import io.nemcon.daemon.http.HttpRoute;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Map;
+
+/** The page with all meters, in the text format of Prometheus. */
+final class MetricsRoute implements HttpRoute {
+
+    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
+    private static final int OK = 200;
+    private static final int METHOD_NOT_ALLOWED = 405;
+
+    /** Size of the page of a node with some applications. */
+    private static final int BYTES = 64 * 1024;
+
+    private final PrometheusMeterRegistry registry;
+    private final Runnable refresh;
+
+    /** @param refresh finds out what gauges show; called before each page */
+    MetricsRoute(PrometheusMeterRegistry registry, Runnable refresh) {
+        this.registry = registry;
+        this.refresh = refresh;
+    }
+
+    @Override
+    public HttpAnswer answer(HttpAsk ask) throws IOException {
+        if (!ask.method().equals("GET")) {
+            HttpAnswer refusal = HttpAnswer.text(METHOD_NOT_ALLOWED, "/metrics allows only GET\n");
+            return new HttpAnswer(
+                    refusal.status(), refusal.type(), Map.of("Allow", "GET"), refusal.length(), refusal.body());
+        }
+        refresh.run();
+        ByteArrayOutputStream page = new ByteArrayOutputStream(BYTES);
+        registry.scrape(page, TEXT);
+        return HttpAnswer.of(OK, TEXT, page.toByteArray());
+    }
+}
