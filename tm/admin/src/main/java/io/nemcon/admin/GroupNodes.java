@@ -1,11 +1,11 @@
 package io.nemcon.admin;
 
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Members;
 import io.nemcon.admin.rules.BudgetRules;
 import io.nemcon.admin.rules.CertificateRules;
 import io.nemcon.admin.rules.NodeRules;
 import io.nemcon.admin.rules.PeerRules;
-import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.Members;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.Problem;

@@ -1,17 +1,17 @@
 package io.nemcon.admin;
 
-import io.nemcon.admin.rules.DatabaseRules;
-import io.nemcon.admin.rules.IncidentRules;
-import io.nemcon.admin.rules.NodeRules;
-import io.nemcon.admin.rules.RefusalRules;
-import io.nemcon.admin.rules.RowWaitRules;
-import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.admin.group.Advice;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.Page;
 import io.nemcon.admin.group.ResourceView;
+import io.nemcon.admin.rules.DatabaseRules;
+import io.nemcon.admin.rules.IncidentRules;
+import io.nemcon.admin.rules.NodeRules;
+import io.nemcon.admin.rules.RefusalRules;
+import io.nemcon.admin.rules.RowWaitRules;
+import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.TransactionInfo;

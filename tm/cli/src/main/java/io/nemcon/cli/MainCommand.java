@@ -1,6 +1,5 @@
 package io.nemcon.cli;
 
-import io.nemcon.daemon.agent.AgentCommand;
 import io.nemcon.cli.audit.AuditCommand;
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.cli.config.ConfigCommand;
@@ -24,11 +23,12 @@ import io.nemcon.cli.operator.TransferLeaderCommand;
 import io.nemcon.cli.operator.TxCommand;
 import io.nemcon.cli.outbox.OutboxCommand;
 import io.nemcon.cli.redo.RedoCommand;
-import io.nemcon.daemon.server.ServerCommand;
 import io.nemcon.cli.setup.CertificateCommand;
 import io.nemcon.cli.setup.CredentialCommand;
 import io.nemcon.cli.setup.InitCommand;
 import io.nemcon.cli.undo.UndoCommand;
+import io.nemcon.daemon.agent.AgentCommand;
+import io.nemcon.daemon.server.ServerCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -192,15 +192,6 @@ class ArchiveIT {
     }
 
     @Test
-    void theMainClassThatScriptsOfEarlierReleasesStartStillHasAllCommands() throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath = home + "/lib/*:" + home + "/demo/*";
-
-        assertThat(new Installation(home).output(java, "-cp", classPath, "io.nemcon.samples.NemconCommand", "--help"))
-                .contains("Usage: nemcon", "\n  demo ", "\n  sample ", "\n  server ", "\n  agent ");
-    }
-
-    @Test
     void theDemoRunsOnH2AndSaysWhy() throws Exception {
         Installation here = new Installation(home);
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks single nodes for their status. Keeps one connection to each open. Thread-safe. */
-public class NodeStatusClient implements AutoCloseable {
+public final class NodeStatusClient implements AutoCloseable {
 
     /** A connection, and a future that completes when it is up for the first time. */
     private record Line(WireConnection connection, CompletableFuture<Void> up) {}

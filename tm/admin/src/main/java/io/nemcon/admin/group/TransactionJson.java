@@ -1,9 +1,9 @@
 package io.nemcon.admin.group;
 
-import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.admin.group.JsonSchemas.Doc;
 import io.nemcon.admin.group.JsonSchemas.Inline;
 import io.nemcon.admin.group.JsonSchemas.OneOf;
+import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;

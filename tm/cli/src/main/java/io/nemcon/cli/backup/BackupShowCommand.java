@@ -1,8 +1,8 @@
 package io.nemcon.cli.backup;
 
-import io.nemcon.cli.context.UserSettings;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.JsonText;
+import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.Details;
 import io.nemcon.cli.operator.Text;

@@ -1,9 +1,9 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.core.text.Plurals;
+import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;
 import io.nemcon.wire.config.ConfigValues;

@@ -1,9 +1,9 @@
 package io.nemcon.cli.database;
 
-import io.nemcon.agent.JdbcPasswords;
-import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.GroupOptions;
 import io.nemcon.cli.operator.Text;

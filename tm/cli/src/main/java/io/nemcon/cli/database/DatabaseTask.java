@@ -1,9 +1,9 @@
 package io.nemcon.cli.database;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.cli.operator.Table;

@@ -5,7 +5,6 @@ import io.nemcon.admin.GroupNodes.Row;
 import io.nemcon.admin.HealthCheck;
 import io.nemcon.admin.HealthJson;
 import io.nemcon.admin.HealthReport;
-import io.nemcon.cli.context.GroupFlags;
 import io.nemcon.admin.group.ActivityJson.Application;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
@@ -14,6 +13,7 @@ import io.nemcon.admin.group.JsonSchemas;
 import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.NodeJson;
+import io.nemcon.cli.context.GroupFlags;
 import io.nemcon.cli.operator.ProblemText;
 import io.nemcon.cli.operator.Text;
 import io.nemcon.node.GroupException;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
             "5:with --check: the group has a problem"
         },
         footer = {"", "Example:", "  nemcon status --nodes tm1:7650,tm2:7650,tm3:7650"})
-public class StatusCommand implements Callable<Integer> {
+public final class StatusCommand implements Callable<Integer> {
 
     private static final int ADDRESS_WIDTH_MIN = 22;
 

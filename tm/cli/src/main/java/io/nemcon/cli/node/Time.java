@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converts an option's value to a duration: {@code 10s} as in configuration files, or a number of milliseconds. */
-public class Time implements ITypeConverter<Duration> {
+public final class Time implements ITypeConverter<Duration> {
 
     @Override
     public Duration convert(String text) {

@@ -10,4 +10,4 @@ import picocli.CommandLine.HelpCommand;
         description = "Lists elections and their leaders.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {ElectionListCommand.class, HelpCommand.class})
-public class ElectionCommand {}
+public final class ElectionCommand {}

@@ -1,7 +1,7 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.cli.context.GroupFlags;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.cli.context.GroupFlags;
 import io.nemcon.node.GroupException;
 import java.time.Duration;
 

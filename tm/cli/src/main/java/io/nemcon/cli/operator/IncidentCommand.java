@@ -16,4 +16,4 @@ import picocli.CommandLine.HelpCommand;
             IncidentCloseCommand.class,
             HelpCommand.class
         })
-public class IncidentCommand {}
+public final class IncidentCommand {}

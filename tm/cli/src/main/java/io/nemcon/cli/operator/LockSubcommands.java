@@ -10,4 +10,4 @@ import picocli.CommandLine.HelpCommand;
         description = "Lists and shows locks; forcibly releases one.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LockListCommand.class, LockShowCommand.class, LockReleaseCommand.class, HelpCommand.class})
-public class LockSubcommands {}
+public final class LockSubcommands {}

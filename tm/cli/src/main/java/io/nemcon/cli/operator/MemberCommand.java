@@ -17,4 +17,4 @@ import picocli.CommandLine.HelpCommand;
             MemberReplaceCommand.class,
             HelpCommand.class
         })
-public class MemberCommand {}
+public final class MemberCommand {}

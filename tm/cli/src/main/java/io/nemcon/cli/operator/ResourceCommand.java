@@ -17,4 +17,4 @@ import picocli.CommandLine.HelpCommand;
             ResourceRemoveCommand.class,
             HelpCommand.class
         })
-public class ResourceCommand {}
+public final class ResourceCommand {}

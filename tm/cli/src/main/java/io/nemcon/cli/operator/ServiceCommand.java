@@ -16,4 +16,4 @@ import picocli.CommandLine.HelpCommand;
             ServiceRemoveCommand.class,
             HelpCommand.class
         })
-public class ServiceCommand {}
+public final class ServiceCommand {}

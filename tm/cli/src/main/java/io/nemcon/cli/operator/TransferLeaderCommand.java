@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so the leader may have changed; check with 'nemcon status'"
         })
-public class TransferLeaderCommand extends GroupTask {
+public final class TransferLeaderCommand extends GroupTask {
 
     @Option(names = "--to", paramLabel = "HOST:PORT", description = "The new leader (default: any voter that answers).")
     private String to = "";

@@ -10,4 +10,4 @@ import picocli.CommandLine.HelpCommand;
         description = "Lists and shows unfinished transactions; decides one that needs an operator.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {TxListCommand.class, TxShowCommand.class, TxResolveCommand.class, HelpCommand.class})
-public class TxCommand {}
+public final class TxCommand {}

@@ -2,12 +2,12 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.daemon.OperatedNode;
 import io.nemcon.cli.audit.AuditCommand;
 import io.nemcon.cli.backup.BackupCommand;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;
 import io.nemcon.wire.WireSecurity;

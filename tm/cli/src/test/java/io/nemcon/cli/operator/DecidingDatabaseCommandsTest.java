@@ -2,12 +2,12 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.daemon.OperatedNode;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.wire.WireSecurity;
 import java.nio.file.Path;
 import java.util.List;

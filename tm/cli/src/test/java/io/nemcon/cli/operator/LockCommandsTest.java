@@ -2,12 +2,12 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.daemon.OperatedNode;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockCommand.Acquire;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.WireStatus;

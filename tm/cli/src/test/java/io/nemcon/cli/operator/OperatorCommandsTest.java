@@ -2,11 +2,11 @@ package io.nemcon.cli.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.daemon.OperatedNode;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.wire.WireCall;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.nemcon.daemon.server.ServedNode;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.lock.DistributedLock;
 import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.daemon.server.ServedNode;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.host.Host;
 import io.nemcon.server.config.NodeConfig;

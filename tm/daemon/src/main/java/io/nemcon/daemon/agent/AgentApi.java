@@ -1,8 +1,8 @@
 package io.nemcon.daemon.agent;
 
-import io.nemcon.agent.VitalSigns;
 import io.nemcon.admin.group.JsonSchemas;
 import io.nemcon.admin.group.JsonText;
+import io.nemcon.agent.VitalSigns;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;

@@ -1,9 +1,9 @@
 package io.nemcon.daemon.agent;
 
-import io.nemcon.agent.VitalSigns;
 import io.nemcon.admin.group.JsonSchemas.Doc;
 import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.ReportJson.AgentReport;
+import io.nemcon.agent.VitalSigns;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

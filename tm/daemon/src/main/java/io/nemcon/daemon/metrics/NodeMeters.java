@@ -2,10 +2,10 @@ package io.nemcon.daemon.metrics;
 
 import io.micrometer.core.instrument.Tags;
 import io.nemcon.admin.HealthReport;
-import io.nemcon.daemon.http.HttpRoute;
-import io.nemcon.daemon.metrics.TimeBuckets.Series;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.metrics.TimeBuckets.Series;
 import io.nemcon.node.budget.StateBudget;
 import io.nemcon.node.host.Host;
 import io.nemcon.protocols.discovery.DiscoveryPorts;

@@ -1,8 +1,8 @@
 package io.nemcon.daemon.server;
 
+import io.nemcon.core.text.Durations;
 import io.nemcon.daemon.http.HealthRoute;
 import io.nemcon.daemon.http.HealthRoute.Check;
-import io.nemcon.core.text.Durations;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.server.TmServer;

@@ -1,9 +1,9 @@
 package io.nemcon.daemon.server;
 
+import io.nemcon.core.text.Plurals;
 import io.nemcon.daemon.http.HttpPorts;
 import io.nemcon.daemon.http.TakenPort;
 import io.nemcon.daemon.loglevel.LogLevelService;
-import io.nemcon.core.text.Plurals;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.RestartNeededException;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage or configuration",
             TakenPort.HELP
         })
-public class ServerCommand implements Callable<Integer> {
+public final class ServerCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
     private static final int FAILED = 1;

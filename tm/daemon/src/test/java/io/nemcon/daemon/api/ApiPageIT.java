@@ -3,7 +3,6 @@ package io.nemcon.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.daemon.http.HttpPort;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockCommand;
@@ -11,6 +10,7 @@ import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.daemon.http.HttpPort;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;

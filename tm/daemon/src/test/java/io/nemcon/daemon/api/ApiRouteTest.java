@@ -3,7 +3,6 @@ package io.nemcon.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.daemon.OperatedNode;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -13,6 +12,7 @@ import io.nemcon.core.protocol.LockCommand.Acquire;
 import io.nemcon.core.protocol.LockWant;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
+import io.nemcon.daemon.OperatedNode;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.wire.WireEndpoint;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.core.ledger.Ledger;
+import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.RecentHistory;
 import io.nemcon.wire.WireEndpoint;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.RecoveryWork;
 import io.nemcon.agent.VitalSigns;
-import io.nemcon.daemon.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.daemon.http.HttpRoute;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.nemcon.daemon.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.daemon.http.HttpRoute;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.daemon.http.HttpRoute;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;

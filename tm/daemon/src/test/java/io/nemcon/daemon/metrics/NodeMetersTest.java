@@ -3,12 +3,12 @@ package io.nemcon.daemon.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.nemcon.daemon.http.HttpAsk;
-import io.nemcon.daemon.http.HttpRoute;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.daemon.http.HttpAsk;
+import io.nemcon.daemon.http.HttpRoute;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package io.nemcon.daemon.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nemcon.daemon.loglevel.LogLevelService;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -16,6 +15,7 @@ import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.SessionKind;
+import io.nemcon.daemon.loglevel.LogLevelService;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.Reply;

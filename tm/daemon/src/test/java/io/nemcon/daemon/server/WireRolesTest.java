@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.admin.LevelRequest;
-import io.nemcon.daemon.loglevel.LogLevelService;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -23,6 +22,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.daemon.loglevel.LogLevelService;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.ReadCodec;
 import io.nemcon.node.ReadLevel;

@@ -86,11 +86,6 @@ public final class TextFile {
                 .toList();
     }
 
-    /** Reads the first line, without blanks around it. For a secret use {@link #secret}, which skips comments. */
-    public static String firstLine(Path file) throws IOException {
-        return read(file).lines().findFirst().orElse("").strip();
-    }
-
     private static byte[] bytes(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException("it is a folder");

@@ -6,7 +6,7 @@ import java.util.Locale;
  * The body of one frame. The frame's checksum was right when it is parsed, but its content may come from a stranger.
  */
 public sealed interface Message
-        permits Hello, Challenge, Proof, Welcome, Refusal, Call, ReplyMessage, Reply, Push, Beat, Bye, UnknownMessage {
+        permits Hello, Challenge, Proof, Welcome, Refusal, Call, ReplyMessage, Push, Beat, Bye, UnknownMessage {
 
     /**
      * Reads a message that an {@link Envelope} of this release or another one has written. Unknown fields are skipped.

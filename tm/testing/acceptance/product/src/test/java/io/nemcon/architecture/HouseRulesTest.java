@@ -36,7 +36,11 @@ class HouseRulesTest {
     static final ArchRule librariesDoNotPrint = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.nemcon.demo..", "io.nemcon.harness..", "io.nemcon.fixtures..", "io.nemcon.cli..", "io.nemcon.daemon..")
+                    "io.nemcon.demo..",
+                    "io.nemcon.harness..",
+                    "io.nemcon.fixtures..",
+                    "io.nemcon.cli..",
+                    "io.nemcon.daemon..")
             .should(ACCESS_STANDARD_STREAMS)
             .because("standard output belongs to the application, and what happened belongs in its log");
 

@@ -21,10 +21,6 @@ record ModuleDescriptors(Map<String, Map<String, Set<String>>> modules) {
 
     private static final Pattern EXPORTS = Pattern.compile("\\bexports\\s+([\\w.]+)(?:\\s+to\\s+([\\w.,\\s]+))?;");
 
-    /** Packages of the command line, in spite of their names. */
-    private static final Set<String> OF_THE_COMMAND_LINE =
-            Set.of("io.nemcon.server.cli", "io.nemcon.server.cli.operator");
-
     static ModuleDescriptors read() {
         Map<String, Map<String, Set<String>>> modules = new HashMap<>();
         try {
@@ -53,9 +49,6 @@ record ModuleDescriptors(Map<String, Map<String, Set<String>>> modules) {
     /** The module that a package is in; null if that has no descriptor. */
     @Nullable
     String moduleOf(String packageName) {
-        if (OF_THE_COMMAND_LINE.contains(packageName)) {
-            return null;
-        }
         return modules.keySet().stream()
                 .filter(module -> packageName.equals(module) || packageName.startsWith(module + "."))
                 .findFirst()

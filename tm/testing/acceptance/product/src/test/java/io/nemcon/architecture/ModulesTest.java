@@ -1,7 +1,5 @@
 package io.nemcon.architecture;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -42,7 +40,7 @@ class ModulesTest {
             .layer("client")
             .definedBy("io.nemcon.client..")
             .layer("server")
-            .definedBy(resideInAPackage("io.nemcon.server..").and(resideOutsideOfPackage("io.nemcon.server.cli..")))
+            .definedBy("io.nemcon.server..")
             .layer("protocols")
             .definedBy("io.nemcon.protocols..")
             .layer("agent")
@@ -50,9 +48,9 @@ class ModulesTest {
             .layer("xa")
             .definedBy("io.nemcon.xa..", "io.nemcon.jms..")
             .layer("cli")
-            .definedBy("io.nemcon.admin..", "io.nemcon.daemon..", "io.nemcon.cli..", "io.nemcon.server.cli..")
+            .definedBy("io.nemcon.admin..", "io.nemcon.daemon..", "io.nemcon.cli..")
             .layer("demo")
-            .definedBy("io.nemcon.demo..", "io.nemcon.samples", "io.nemcon.harness..")
+            .definedBy("io.nemcon.demo..", "io.nemcon.harness..")
             .layer("fixtures")
             .definedBy("io.nemcon.fixtures..")
             .whereLayer("fixtures")

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.admin.GroupNodes;
 import io.nemcon.admin.HealthCheck;
-import io.nemcon.cli.MainCommand;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.cli.MainCommand;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
