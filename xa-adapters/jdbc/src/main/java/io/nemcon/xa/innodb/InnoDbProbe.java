@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the doctor examine MariaDB. Any statement but a plain read makes a branch one that writes: its witness, if
- * nothing else.
+ * Lets the doctor examine MariaDB or MySQL. Any statement but a plain read makes a branch one that writes: its witness,
+ * if nothing else.
  */
 class InnoDbProbe implements Examinee {
 

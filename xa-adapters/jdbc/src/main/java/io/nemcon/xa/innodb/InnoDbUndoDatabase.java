@@ -25,7 +25,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One MariaDB or MySQL database in undo mode: no XA is asked of it. Like {@link MariaDbDatabase}, it never decides a
+ * One MariaDB or MySQL database in undo mode: no XA is asked of it. As in two-phase mode, it never decides a
  * transaction by its own commit. Thread-safe.
  */
 final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
@@ -83,7 +83,7 @@ final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, 
 
     @Override
     public void configure(HikariConfig pool) {
-        MariaDbDatabase.configure(pool, settings);
+        InnoDbPool.configure(pool, settings);
     }
 
     @Override

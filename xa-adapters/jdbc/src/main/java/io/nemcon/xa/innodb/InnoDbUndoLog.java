@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The undo log in MariaDB. Whatever changes it is a procedure there, which runs with the rights of whoever installed
- * it; of the tables the application's user sees a view alone. So all of this can be done by hand as well. Thread-safe.
+ * The undo log in MariaDB or MySQL. Whatever changes it is a procedure there, which runs with the rights of whoever
+ * installed it; of the tables the application's user sees a view alone. So all of this can be done by hand as well.
+ * Thread-safe.
  */
 final class InnoDbUndoLog implements UndoLog {
 

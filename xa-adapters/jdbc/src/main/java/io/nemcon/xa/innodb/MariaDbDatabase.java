@@ -7,14 +7,11 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.failover.CommitMarkers;
-import io.nemcon.xa.failover.PrimaryDataSource;
 import io.nemcon.xa.handle.WorkGate;
-import io.nemcon.xa.socket.OverlappingSockets;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
-import io.nemcon.xa.twophase.KeepOnUnsupported;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
@@ -74,16 +71,7 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
     /** Sets up plain connections in auto-commit mode: XA START suspends that, and the end of the branch restores it. */
     @Override
     public void configure(HikariConfig pool) {
-        configure(pool, settings);
-    }
-
-    static void configure(HikariConfig pool, AdapterSettings settings) {
-        PrimaryDataSource.configure(pool, settings);
-        pool.setAutoCommit(true);
-        if (Drivers.isMariaDb(settings.url())) {
-            OverlappingSockets.useIn(pool, org.mariadb.jdbc.Driver.class);
-        }
-        KeepOnUnsupported.applyTo(pool);
+        InnoDbPool.configure(pool, settings);
     }
 
     @Override

@@ -2,57 +2,27 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.agent.internal.DriverObjects;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Finding;
-import io.nemcon.xa.failover.CounterTable;
-import io.nemcon.xa.failover.FailoverDialect;
-import io.nemcon.xa.failover.PrimaryServer;
-import io.nemcon.xa.handle.CatalogChecks;
-import io.nemcon.xa.handle.SnapshotMarkers;
-import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
-import io.nemcon.xa.local.CommitRules;
-import io.nemcon.xa.local.LocalDialect;
-import io.nemcon.xa.local.ServerSessions;
 import io.nemcon.xa.pool.Reflection;
-import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
-import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
-import io.nemcon.xa.spi.ScheduleDialect;
-import io.nemcon.xa.spi.ServerLists;
-import io.nemcon.xa.timeouts.TimeoutDialect;
-import io.nemcon.xa.undo.install.UndoSchema;
-import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Adapter for MySQL 8.0.30 and later. */
-public final class MySqlAdapter
-        implements DatabaseAdapter,
-                ScheduleDialect.Provider,
-                PrimaryServer.Provider,
-                CounterTable.Provider,
-                ServerLists,
-                RedoDialect.Provider,
-                LocalDialect,
-                ScriptFormat,
-                FailoverDialect.Provider,
-                TimeoutDialect.Provider {
+/** Adapter for MySQL 8.0.30 and later. It chooses between two drivers, and rewrites the settings for that driver. */
+public final class MySqlAdapter extends InnoDbAdapter {
 
     /** The property that makes undo mode use Connector/J although MariaDB's driver is on the class path. */
     public static final String USE_CONNECTOR_J = "nemcon.useConnectorJ";
 
     private static final String CONNECTOR_J = "com.mysql.cj.jdbc.Driver";
     private static final String MARIADB_DRIVER = "org.mariadb.jdbc.Driver";
-
-    private final MariaDbAdapter shared = new MariaDbAdapter();
 
     @Override
     public boolean accepts(String url) {
@@ -86,18 +56,13 @@ public final class MySqlAdapter
     }
 
     @Override
-    public boolean worksOnApplicationPool(String url) {
-        return shared.worksOnApplicationPool(url);
-    }
-
-    @Override
     public AdaptedDatabase open(AdapterSettings settings) throws SQLException {
         Optional<Finding> problem = problem(settings);
         if (problem.isPresent()) {
             throw new SQLException(
                     "resource " + settings.name() + ": " + problem.get().sentence());
         }
-        return shared.open(forDriver(settings));
+        return super.open(forDriver(settings));
     }
 
     @Override
@@ -106,12 +71,7 @@ public final class MySqlAdapter
         if (problem.isPresent()) {
             return new RefusedProbe(problem.get());
         }
-        return shared.examinee(forDriver(settings));
-    }
-
-    @Override
-    public UndoSchema undoSchema() {
-        return new InnoDbUndoSchema();
+        return super.examinee(forDriver(settings));
     }
 
     /** Returns what rules these settings out before any connection is tried. */
@@ -164,46 +124,6 @@ public final class MySqlAdapter
     }
 
     @Override
-    public boolean endsStatementsAtEachSemicolon() {
-        return true;
-    }
-
-    @Override
-    public TimeoutDialect timeoutDialect(Connection connection, boolean byAdapter) throws SQLException {
-        return shared.timeoutDialect(connection, byAdapter);
-    }
-
-    @Override
-    public boolean needsKeepalive() {
-        return true;
-    }
-
-    @Override
-    public RedoDialect redoDialect() {
-        return shared.redoDialect();
-    }
-
-    @Override
-    public @Nullable FailoverDialect failoverDialect(Connection pooled) throws SQLException {
-        return shared.failoverDialect(pooled);
-    }
-
-    @Override
-    public CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException {
-        return shared.counterTable(connection, settings);
-    }
-
-    @Override
-    public @Nullable ServerSessions sessions(Connection connection) throws SQLException {
-        return shared.sessions(connection);
-    }
-
-    @Override
-    public String primaryServer(Connection connection) throws SQLException {
-        return shared.primaryServer(connection);
-    }
-
-    @Override
     public String productName() {
         return "MySQL";
     }
@@ -211,35 +131,5 @@ public final class MySqlAdapter
     @Override
     public DecisionTable decisionTable(Connection connection) throws SQLException {
         return new MySqlDecisionTable(connection);
-    }
-
-    @Override
-    public CommitRules commitRules(Connection connection) throws SQLException {
-        return shared.commitRules(connection);
-    }
-
-    @Override
-    public CatalogChecks catalogChecks(AdapterSettings settings) {
-        return shared.catalogChecks(settings);
-    }
-
-    @Override
-    public SnapshotMarkers snapshotMarkers(SharedConnection connection) {
-        return shared.snapshotMarkers(connection);
-    }
-
-    @Override
-    public List<String> split(String url) {
-        return ServerList.split(url);
-    }
-
-    @Override
-    public boolean isReadOnly(Connection connection) throws SQLException {
-        return ServerList.isReadOnly(connection);
-    }
-
-    @Override
-    public ScheduleDialect scheduleDialect() {
-        return shared.scheduleDialect();
     }
 }

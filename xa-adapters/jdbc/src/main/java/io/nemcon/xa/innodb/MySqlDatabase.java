@@ -64,7 +64,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
 
     @Override
     public void configure(HikariConfig pool) {
-        MariaDbDatabase.configure(pool, settings);
+        InnoDbPool.configure(pool, settings);
         OverlappingSockets.useWithConnectorJ(pool);
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the statements of a branch in undo mode that write to another database through a view, a routine, a trigger or
- * dynamic SQL. The undo log does not cover that database. {@link UncapturedWrites} finds those that name it. Thread-safe.
+ * dynamic SQL. The undo log does not cover that database. {@code UncapturedWrites} finds those that name it. Thread-safe.
  *
  * <p>A transaction in this database alone needs no undo. If it gets another participant only after such a statement, it
  * is refused at its commit, when the server can still roll the write back.

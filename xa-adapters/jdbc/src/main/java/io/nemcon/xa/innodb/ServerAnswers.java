@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A server as {@link ServerChecks} asks it. */
+/** What the checks at the start ask of a server. */
 interface ServerAnswers {
 
     /** The first column of the first row; null if there is no row. */
