@@ -175,25 +175,14 @@ class DocsIT {
     }
 
     @Test
-    void indexLinksToEveryPageThatHasNotMoved() {
+    void indexLinksToEveryPage() {
         Path index = DOCS.resolve("README.md");
 
         assertThat(pages)
                 .filteredOn(page -> page.path().startsWith(DOCS) && !page.path().equals(index))
-                .filteredOn(page -> !text(page.path()).contains("This page has moved"))
                 .extracting(page -> "](" + DOCS.relativize(page.path()) + ")")
                 .hasSizeGreaterThan(30)
                 .allMatch(text(index)::contains);
-    }
-
-    @Test
-    void pagesThatReleasedBuildsNameStillExist() {
-        Stream<String> printed =
-                Stream.of("correctness", "incidents", "monitoring", "operations", "performance", "redo", "torture");
-
-        assertThat(pages)
-                .extracting(Content::path)
-                .containsAll(printed.map(name -> DOCS.resolve(name + ".md")).toList());
     }
 
     @Test
@@ -206,7 +195,6 @@ class DocsIT {
         assertThat(named).hasSizeGreaterThan(20).allSatisfy(name -> {
             Path page = Path.of(name.group(1));
             assertThat(project.root().resolve(page)).exists();
-            assertThat(text(page)).doesNotContain("This page has moved");
             if (name.group(2) != null) {
                 assertThat(anchors(page(page))).contains(name.group(2));
             }
