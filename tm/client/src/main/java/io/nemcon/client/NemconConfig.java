@@ -388,8 +388,8 @@ public record NemconConfig(
     }
 
     /**
-     * Sets the limit of threads that prepare and commit branches in parallel. With none free the calling thread does it
-     * itself. Default: 64.
+     * Sets the limit of threads that prepare and commit branches in parallel. If none is free, the application's thread
+     * does the work. Default: 64.
      */
     public NemconConfig threadsMax(int value) {
         return with(draft -> draft.threadsMax = value);

@@ -98,8 +98,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets the JDBC URL, which also selects the adapter for this kind of database. With the URL of a wrapping driver,
-     * such as {@code jdbc:aws-wrapper:}, {@code jdbc:tc:} or {@code jdbc:p6spy:}, the driver behind it does that.
+     * Sets the JDBC URL, which also determines the kind of database. Wrapping drivers such as {@code
+     * jdbc:aws-wrapper:}, {@code jdbc:tc:} and {@code jdbc:p6spy:} work too.
      */
     public NemconDataSourceBuilder url(String jdbcUrl) {
         this.url = jdbcUrl;
@@ -107,8 +107,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Takes connections from this data source, in place of URL, user and password. The driver behind them selects the
-     * adapter. The default {@link #mode} is {@link Mode#LOCAL}, and a transaction can have one such database at most.
+     * Takes connections from this data source, in place of URL, user and password. The default {@link #mode} is then
+     * {@link Mode#LOCAL}, and a transaction can have only one database in that mode.
      *
      * @param given returns plain connections, which Nemcon pools; give a pool to {@link #borrowFrom} instead. It is not
      *     closed with the data source that is built. One of its connections is kept for decisions and recovery
@@ -119,12 +119,11 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Borrows the connection of each branch from a pool of the application, in place of a pool of Nemcon's. The pool
-     * keeps its settings, filters and monitoring, so the pool settings of this builder have no effect.
+     * Borrows the connection of each branch from the application's own pool, so the pool settings of this builder have
+     * no effect.
      *
-     * <p>Set {@link #url} and the login to those of the pool. Recovery connects with them outside the pool, where the
-     * application's load can't block it. Without a URL, one connection of the pool is reserved for decisions and
-     * recovery, another one in undo mode, and another one for a redo log. The default mode is then {@link Mode#LOCAL}.
+     * <p>Also set the pool's {@link #url} and login, so that recovery can connect outside the pool. Without a URL,
+     * Nemcon reserves up to three of the pool's connections, and the default mode is {@link Mode#LOCAL}.
      *
      * @param pool is not closed with the data source that is built
      */
@@ -189,9 +188,9 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Lets Nemcon choose the mode if none is set, and there is no URL that an adapter accepts. It takes two-phase mode
-     * if the database can prepare, unless that would restrict the transactions of an {@link #onlyResource}. Otherwise it
-     * takes local mode.
+     * Lets Nemcon choose the mode of a data source that has neither a mode nor a URL that Nemcon recognizes. It chooses
+     * two-phase mode if the database can prepare, unless that would restrict the transactions of an {@link
+     * #onlyResource}. Otherwise it chooses local mode.
      *
      * @param otherwise is told by {@link #build} why it has taken local mode
      */
@@ -215,9 +214,9 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * For MariaDB, MySQL and XA data sources: sets the schema (database) of the table {@code nemcon_witness}, where
-     * each branch leaves a row that proves its commit. The schema has to exist, and to be the same in every process and
-     * agent that uses this database. Default: the connection's schema (in MariaDB and MySQL, the database in the URL).
+     * Sets the schema of the table {@code nemcon_witness}, which holds the commit markers of MariaDB, MySQL and XA data
+     * sources. The schema has to exist, and all applications and agents have to name the same one. Default: the
+     * connection's schema, or the database in the URL.
      */
     public NemconDataSourceBuilder witnessSchema(String schema) {
         return property("nemcon.witnessSchema", schema);
@@ -253,8 +252,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets how long, in all, the outcome of an unanswered command is looked up before the branch is left to the agent.
-     * Default: 5 seconds.
+     * Sets how long Nemcon tries to find out the outcome of an unanswered command before it leaves the branch to
+     * recovery. Default: 5 seconds.
      */
     public NemconDataSourceBuilder verifyTimeout(Duration timeout) {
         this.verifyTimeout = timeout;
@@ -272,9 +271,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets whether a transaction with this database alone leaves proof of its commit, so that its outcome can be found
-     * out if the server's answer is lost. Costs one round trip, or one row in MariaDB. Without it such a commit may end
-     * as outcome unknown. Default: false.
+     * Sets whether a transaction with this database alone leaves proof of its commit. Without the proof, its outcome is
+     * unknown if the server's answer is lost. The proof costs one round trip, or one row in MariaDB. Default: false.
      */
     public NemconDataSourceBuilder onePhaseWitness(boolean ask) {
         this.onePhaseWitness = ask;
@@ -282,19 +280,18 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets whether the server is told to end a transaction whose client stays silent beyond its timeout, which releases
-     * the rows of a machine that has vanished. On a pool of the application, that costs two round trips. Default:
-     * there only for a transaction with a second resource, a service or a lock; never for an {@link #onlyResource}.
+     * Sets whether the server ends a transaction whose client stays silent beyond its timeout, which releases the rows
+     * of a lost machine. By default it does, except for an {@link #onlyResource}. On the application's own pool this
+     * costs two round trips, so the default there covers only transactions with a second resource, a service or a lock.
      */
     public NemconDataSourceBuilder serverTimeouts(boolean set) {
         return property(TimeoutPolicy.PROPERTY, Boolean.toString(set));
     }
 
     /**
-     * Sets whether {@link #build} tries the database out: it prepares a branch without rows, ends the session that did
-     * so, and commits the branch from another one. Takes some tens of milliseconds as a rule. No further check
-     * begins after 5 seconds, but a slow database gets 30 seconds for each answer.
-     * Default: true.
+     * Sets whether {@link #build} tests the database by preparing an empty branch and committing it from another
+     * connection. That usually takes some tens of milliseconds. No further check begins after 5 seconds, but a slow
+     * database gets 30 seconds for each answer. Default: true.
      */
     public NemconDataSourceBuilder examine(boolean tryOut) {
         this.examined = tryOut;
@@ -302,9 +299,8 @@ public final class NemconDataSourceBuilder {
     }
 
     /**
-     * Sets whether {@link NemconDataSource#getConnection()} refuses threads without a transaction. For work that has to
-     * be part of its caller's transaction: without one it would commit by itself, and nobody would notice before
-     * something is rolled back. Default: false.
+     * Sets whether {@link NemconDataSource#getConnection()} refuses threads without a transaction, whose statements
+     * would otherwise commit by themselves. Default: false.
      */
     public NemconDataSourceBuilder transactionRequired(boolean required) {
         this.transactionRequired = required;

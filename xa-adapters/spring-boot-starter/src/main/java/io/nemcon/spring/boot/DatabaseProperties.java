@@ -34,9 +34,9 @@ public class DatabaseProperties {
     private @Nullable String driverClassName;
 
     /**
-     * Mode of the database in transactions: two-phase, undo, or local. Default: two-phase, or local if Nemcon has no
-     * adapter for the database, or reaches MySQL or MariaDB through a wrapping driver or a pool whose URL it can't read.
-     * The only database of an application without a group is in local mode, unless it is a PostgreSQL that can prepare.
+     * Mode of the database: two-phase, undo, or local. The default is two-phase. It is local for a database without an
+     * adapter, and for MySQL or MariaDB behind a wrapping driver or a pool whose URL Nemcon cannot read. It is also
+     * local for the only database of an application without a group, unless that is a PostgreSQL that can prepare.
      */
     private @Nullable Mode mode;
 
@@ -79,7 +79,10 @@ public class DatabaseProperties {
     @NestedConfigurationProperty
     private HikariConfig hikari = new HikariConfig();
 
-    /** How long a side connection may take to open, and the outcome of an unanswered command is looked up. */
+    /**
+     * How long Nemcon tries to find out the outcome of an unanswered command, and how long it waits to open a
+     * connection outside the pool.
+     */
     private Duration verifyTimeout = AdapterSettings.VERIFY_TIMEOUT;
 
     /** How long a prepare, commit or rollback may go unanswered before its outcome is looked up. */

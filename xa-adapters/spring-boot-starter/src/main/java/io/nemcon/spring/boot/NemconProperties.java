@@ -50,14 +50,15 @@ public class NemconProperties {
     private @Nullable String group;
 
     /**
-     * Folder of the embedded ledger, for one instance at a time. Default: nemcon-data, and nemcon-data-2 and so on for
-     * further instances on the same machine. With a group, the transactions of a ledger there are still finished.
+     * Folder of the embedded ledger, which only one instance can use at a time. Default: nemcon-data, and nemcon-data-2
+     * and so on for further instances on the same machine. An application that has moved to a group still finishes the
+     * transactions in this folder.
      */
     private @Nullable Path folder;
 
     /**
-     * Whether the embedded ledger is in memory, and ends with the application, if neither group nor folder is set. In
-     * tests it is.
+     * Whether the embedded ledger is kept in memory, which is the default in tests. It has no effect if a group or a
+     * folder is set.
      */
     private boolean inMemory;
 
@@ -86,8 +87,8 @@ public class NemconProperties {
     private Duration closeTimeout = NemconConfig.CLOSE_TIMEOUT;
 
     /**
-     * Whether the group decides transactions that span several databases, or (auto) one of the databases where
-     * possible, which saves the wait for the group.
+     * Where the decision of a transaction over several databases is stored: always in the ledger (group), or in one of
+     * the databases where that is safe (auto).
      */
     private DecidedBy decidedBy = DecidedBy.AUTO;
 
@@ -96,15 +97,14 @@ public class NemconProperties {
      */
     private Map<String, DatabaseProperties> datasource = new LinkedHashMap<>();
 
-    /** Whether the application's own JPA and JDBC transaction managers commit separately, or (join) share Nemcon's
-     * transactions, so that a method of one manager and the methods that it calls of others commit atomically. An
-     * application with such managers and several resources has to set it. */
+    /**
+     * Whether the application's own JPA and JDBC transaction managers commit separately (separate), or commit
+     * atomically in Nemcon's transactions (join). An application with such managers and several resources has to set
+     * it.
+     */
     private @Nullable OwnManagers transactionManagers;
 
-    /**
-     * Whether a set-up or a statement with which data can go wrong is stopped (refuse), or is only reported
-     * (warn), which shows all findings in a first run.
-     */
+    /** Whether a set-up or a statement with which data can go wrong is stopped (refuse) or only logged (warn). */
     private RiskPolicy risks = RiskPolicy.REFUSE;
 
     /** Risks that are neither refused nor logged as warnings. Each is an id, or id:subject. */

@@ -3,24 +3,19 @@ package io.nemcon.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.NemconConfig;
-import io.nemcon.core.text.Durations;
 import io.nemcon.demo.Launcher;
-import io.nemcon.server.raft.RaftLimits;
-import io.nemcon.wire.WireLimits;
 import io.nemcon.xa.spi.AdapterSettings;
-import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,12 +25,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Generates the tables of docs/reference/settings.md from comments, constants and the help of commands, and checks that the page
- * has them. {@code -Dtranscripts.update=true} writes them into the page.
+ * Generates the tables of docs/reference/settings.md and docs/reference/advanced.md from comments, constants and the
+ * help of commands, and checks that the pages have them. {@code -Dtranscripts.update=true} writes them into the pages.
+ * A setting is on the second page if advanced-settings.txt names it, and otherwise on the first.
  */
 class ReferencePageTest {
     private static final Path CHECKOUT = Path.of("../../../..");
-    private static final Path PAGE = CHECKOUT.resolve("docs/reference/settings.md");
+    private static final Path LISTS = Path.of("src/test/resources/io/nemcon/manual");
     private static final String STARTER = "xa-adapters/spring-boot-starter";
     private static final String COMMENT = "/\\*\\*((?:(?!\\*/).)*+)\\*/\\s*";
 
@@ -43,13 +39,9 @@ class ReferencePageTest {
     private static final Pattern KEY =
             Pattern.compile("(?m)^  (\\S+)  \\(\\w+(?:, default (.*))?\\)\n((?:.+\n)+?)(?=  \\S+  \\(|\n|\\z)");
 
-    /** The page has the formula of these limits, because their value differs between machines. */
-    private static final Map<String, String> DEPENDING_ON_THE_MACHINE =
-            Map.of("sendingBytesMax", "half of the maximum heap, and at least 67,108,864");
-
     /** The properties that mean the same as the method of their name. The page describes each pair once. */
     private static final Pattern LIKE_ITS_METHOD = Pattern.compile("nemcon\\.(?:"
-            + "secret|trust|read-from|(?:transaction|request)-timeout|session-ttl|\\w+-max"
+            + "secret|trust|read-from|(?:transaction|request|close)-timeout|session-ttl|\\w+-max"
             + "|datasource\\.NAME\\.(?:answer-timeout|one-phase-witness|server-timeouts|witness-schema)"
             + "|outbox\\.(?:owner|other-owners|adopt))");
 
@@ -71,27 +63,60 @@ class ReferencePageTest {
     }
 
     @Test
-    void thePageHasWhatTheCodeSays() throws Exception {
-        Map<String, String> tables = new LinkedHashMap<>();
+    void theSettingsPageHasWhatTheCodeSays() throws Exception {
+        List<String> advanced = advancedSettings();
+        Map<String, String> tables = settings(name -> !advanced.contains(name));
+        tables.put("reasons", reasons());
+        tables.put("limits", limits("limits.txt"));
+
+        check(CHECKOUT.resolve("docs/reference/settings.md"), tables);
+    }
+
+    @Test
+    void thePageForAdvancedUseHasWhatTheCodeSays() throws Exception {
+        List<String> advanced = advancedSettings();
+        Map<String, String> tables = settings(advanced::contains);
+        tables.put("limits", limits("advanced-limits.txt"));
+
+        assertThat(String.join("", tables.values())).contains(advanced);
+        check(CHECKOUT.resolve("docs/reference/advanced.md"), tables);
+    }
+
+    private static List<String> advancedSettings() throws IOException {
+        return Files.readAllLines(LISTS.resolve("advanced-settings.txt")).stream()
+                .filter(line -> !line.isBlank())
+                .toList();
+    }
+
+    /** Returns the tables of the settings with these names, by their markers. A table without rows is left out. */
+    private static Map<String, String> settings(Predicate<String> shown) throws IOException {
         Map<String, String> client = methods("tm/client", "client.NemconConfig");
         Map<String, String> dataSource = methods("xa-adapters/jdbc", "xa.NemconDataSourceBuilder");
         Map<String, String> outbox = methods("participant-agent", "agent.outbox.OutboxSettings");
         Map<String, String> methods = new LinkedHashMap<>(client);
         methods.putAll(dataSource);
         methods.putAll(outbox);
-        List<Setting> properties = springProperties().toList();
-        List<Setting> node = keys("server");
-        tables.put("spring", settingsTable("property", properties.stream().map(one -> described(one, methods))));
-        tables.put("client", methodsTable(client, properties));
-        tables.put("data source", methodsTable(dataSource, properties));
-        tables.put("outbox", methodsTable(outbox, properties));
-        tables.put("server", settingsTable("key", withEqualPortKeysJoined(node)));
-        tables.put("agent", agentKeys(node));
-        tables.put("reasons", reasons());
-        tables.put("limits", limits());
-        tables.put("limits of processes", limitsOfProcesses());
+        List<Setting> properties = only(shown, springProperties().toList());
+        List<Setting> node = only(shown, keys("server"));
 
-        String page = Files.readString(PAGE);
+        Map<String, String> tables = new LinkedHashMap<>();
+        tables.put("spring", settingsTable("property", properties.stream().map(one -> described(one, methods))));
+        tables.put("client", methodsTable(client, shown, properties));
+        tables.put("data source", methodsTable(dataSource, shown, properties));
+        tables.put("outbox", methodsTable(outbox, shown, properties));
+        tables.put("server", settingsTable("key", withEqualPortKeysJoined(node)));
+        tables.put("agent", agentKeys(only(shown, keys("agent")), node));
+        tables.values().removeIf(String::isEmpty);
+        return tables;
+    }
+
+    private static List<Setting> only(Predicate<String> shown, List<Setting> settings) {
+        assertThat(settings).hasSizeGreaterThan(10);
+        return settings.stream().filter(setting -> shown.test(setting.name())).toList();
+    }
+
+    private static void check(Path file, Map<String, String> tables) throws IOException {
+        String page = Files.readString(file);
         for (Map.Entry<String, String> table : tables.entrySet()) {
             String marker = "<!-- generated: " + table.getKey() + " -->\n";
             assertThat(page).contains(marker);
@@ -101,9 +126,9 @@ class ReferencePageTest {
         }
 
         if (Boolean.getBoolean("transcripts.update")) {
-            Files.writeString(PAGE, page);
+            Files.writeString(file, page);
         }
-        assertThat(PAGE).as("run this test with -Dtranscripts.update=true").hasContent(page);
+        assertThat(file).as("run this test with -Dtranscripts.update=true").hasContent(page);
     }
 
     /** Returns the descriptions of a builder's methods by their signatures. */
@@ -136,18 +161,30 @@ class ReferencePageTest {
                 property.byDefault().isEmpty() ? description : description.replaceFirst(" Default: [^.]*\\.", ""));
     }
 
-    private static String methodsTable(Map<String, String> methods, List<Setting> properties) {
-        List<String> shared = methods.keySet().stream()
+    private static String methodsTable(Map<String, String> methods, Predicate<String> shown, List<Setting> properties) {
+        List<String> signatures = methods.keySet().stream()
+                .filter(signature -> shown.test(signature.substring(0, signature.indexOf('('))))
+                .toList();
+        if (signatures.isEmpty()) {
+            return "";
+        }
+        List<String> shared = signatures.stream()
                 .filter(signature -> properties.stream()
                         .filter(one -> LIKE_ITS_METHOD.matcher(one.name()).matches())
                         .anyMatch(one -> signature.startsWith(one.method())))
                 .toList();
-        Stream<String> own = methods.keySet().stream()
+        Stream<String> own = signatures.stream()
                 .filter(signature -> !shared.contains(signature))
                 .map(signature -> code(withoutParameterNames(signature)) + " | " + methods.get(signature));
-        String others = codeList(shared.stream().map(ReferencePageTest::withoutParameterNames))
-                + " | Like the [properties](#spring-boot-properties) of these names.";
-        return table("method | description", Stream.concat(own, Stream.of(others)));
+        Stream<String> others = jointRow(
+                shared.stream().map(ReferencePageTest::withoutParameterNames).toList(),
+                " | See the [Spring Boot properties](#spring-boot-properties) with the same names.");
+        return table("method | description", Stream.concat(own, others));
+    }
+
+    /** Returns one row for these settings, which another table describes, or no row if there are none. */
+    private static Stream<String> jointRow(List<String> names, String cells) {
+        return names.isEmpty() ? Stream.empty() : Stream.of(codeList(names.stream()) + cells);
     }
 
     private static String withoutParameterNames(String signature) {
@@ -236,11 +273,11 @@ class ReferencePageTest {
                                         .replaceAll("for (zookeeper|eureka)\\.certificate", "for that certificate")));
     }
 
-    private static String agentKeys(List<Setting> node) {
-        List<Setting> agent = keys("agent");
-        String shared = codeList(agent.stream().filter(node::contains).map(Setting::name));
-        return settingsTable("key", agent.stream().filter(key -> !node.contains(key))) + "| " + shared
-                + " | | as for a node |\n";
+    private static String agentKeys(List<Setting> agent, List<Setting> node) {
+        Stream<String> own = agent.stream().filter(key -> !node.contains(key)).map(Setting::row);
+        List<String> shared =
+                agent.stream().filter(node::contains).map(Setting::name).toList();
+        return table("key | default | description", Stream.concat(own, jointRow(shared, " | | as for a node")));
     }
 
     private static String reasons() throws IOException {
@@ -252,44 +289,12 @@ class ReferencePageTest {
     }
 
     /**
-     * Lists every public constant of the core that is a maximum or minimum, and the limits of the log and the network.
-     */
-    private static String limits() throws Exception {
-        List<String> rows = new ArrayList<>();
-        Path root = CHECKOUT.resolve("tm/core/src/main/java");
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".java"))
-                    .sorted(Comparator.comparing(one -> one.toString().replace(File.separatorChar, '/')))
-                    .toList()) {
-                String type =
-                        root.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
-                String constant = "(?:" + COMMENT + ")?public static final \\w+ (\\w+_M(?:AX|IN)) =";
-                for (MatchResult one : find(constant, Files.readString(file)).toList()) {
-                    assertThat(one.group(1))
-                            .as("the comment of %s in %s", one.group(2), type)
-                            .isNotNull();
-                    rows.add(text(one.group(1)) + " | " + number(constant(Class.forName(type), one.group(2))));
-                }
-            }
-        }
-        String length = "Characters in ";
-        return String.join(
-                "\n",
-                longTable("group | limit", rows.stream().filter(row -> !row.startsWith(length))),
-                longTable(
-                        "characters in | limit",
-                        rows.stream().filter(row -> row.startsWith(length)).map(row -> row.substring(length.length()))),
-                table("log | limit", components(source("tm/server", "server.raft.RaftLimits"), RaftLimits.standard())),
-                table("network | limit", components(source("tm/wire", "wire.WireLimits"), WireLimits.defaults())));
-    }
-
-    /**
-     * Each line of limits.txt names a constant that users can run into, and describes it. A line that begins with
+     * Each line of the file names a constant that users can run into, and describes it. A line that begins with
      * {@code #} is the heading of the next table.
      */
-    private static String limitsOfProcesses() throws Exception {
+    private static String limits(String file) throws Exception {
         List<String> tables = new ArrayList<>();
-        String limits = Files.readString(Path.of("src/test/resources/io/nemcon/manual/limits.txt"));
+        String limits = Files.readString(LISTS.resolve(file));
         for (String part : limits.split("\\R\\R")) {
             List<String> lines = part.lines().toList();
             List<String> rows = new ArrayList<>();
@@ -326,24 +331,8 @@ class ReferencePageTest {
         return field;
     }
 
-    private static Stream<String> components(String source, Record limits) throws Exception {
-        List<String> rows = new ArrayList<>();
-        for (RecordComponent component : limits.getClass().getRecordComponents()) {
-            String comment = find("@param " + component.getName() + " (.*?)(?=\\* @|\\*/)", source)
-                    .findFirst()
-                    .orElseThrow()
-                    .group(1);
-            String value = DEPENDING_ON_THE_MACHINE.getOrDefault(
-                    component.getName(), number(component.getAccessor().invoke(limits)));
-            rows.add("`" + component.getName() + "`: " + text(comment) + " | " + value);
-        }
-        return rows.stream();
-    }
-
     private static String number(Object value) {
-        return value instanceof Duration duration
-                ? Durations.exact(duration.toMillis())
-                : String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
+        return String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
     }
 
     private static Setting setting(String name, String byDefault, String description) {
@@ -363,7 +352,7 @@ class ReferencePageTest {
     }
 
     private static String settingsTable(String kind, Stream<Setting> settings) {
-        return longTable(kind + " | default | description", settings.map(Setting::row));
+        return table(kind + " | default | description", settings.map(Setting::row));
     }
 
     private static String longTable(String heading, Stream<String> rows) {

@@ -27,16 +27,15 @@ public class ServicesProperties {
     }
 
     /**
-     * Services that take part in this application's transactions when it calls them, as host or host:port. For gRPC
-     * also a service such as shop.Stock, for Dubbo the name of its interface. Each has to join or refuse, see
-     * nemcon.services.join.
+     * Services to which this application's calls carry its transaction, as host or host:port. A gRPC service can also
+     * be named like shop.Stock, and a Dubbo service by its interface. Each of them has to set nemcon.services.join.
      */
     private List<String> called = new ArrayList<>();
 
     /**
-     * Whether requests that this application gets become part of their callers' transactions: never, supported (if they
-     * are sent in one), or required (others are refused). While this is not set, a request that is sent in a
-     * transaction and may write gets no connection.
+     * Whether incoming requests join their caller's transaction: never, supported (if they carry one), or required
+     * (requests without one are refused). Until this is set, a request that carries a transaction and may write gets no
+     * connection.
      */
     private Join join = Join.NEVER;
 
