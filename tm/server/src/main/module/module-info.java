@@ -21,25 +21,13 @@ module io.nemcon.server {
     exports io.nemcon.server.config;
 
     // For nodes that are upgraded from a release with RocksDB.
-    exports io.nemcon.server.raft to
-            io.nemcon.takeover;
     exports io.nemcon.server.raft.disk to
-            io.nemcon.takeover;
-    exports com.alipay.sofa.jraft.conf to
             io.nemcon.takeover;
     exports com.alipay.sofa.jraft.entity to
             io.nemcon.takeover;
     exports com.alipay.sofa.jraft.entity.codec to
             io.nemcon.takeover;
     exports com.alipay.sofa.jraft.entity.codec.v2 to
-            io.nemcon.takeover;
-    exports com.alipay.sofa.jraft.option to
-            io.nemcon.takeover;
-    exports com.alipay.sofa.jraft.storage to
-            io.nemcon.takeover;
-    exports com.alipay.sofa.jraft.storage.impl to
-            io.nemcon.takeover;
-    exports com.alipay.sofa.jraft.util to
             io.nemcon.takeover;
 
     uses io.nemcon.server.raft.disk.EarlierLog;

@@ -1,32 +1,24 @@
 package io.nemcon.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
-import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import io.nemcon.fixtures.process.FreePorts;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.Role;
-import io.nemcon.node.log.local.StoredEntries;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
-import io.nemcon.server.raft.disk.LogEnd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,39 +99,5 @@ class EarlierFolderIT {
         assertThat(folder.toFile().list()).doesNotContain("log.earlier", "log.taken-over");
         assertThat(folder.resolve("identity")).content().startsWith("format=2\n");
         assertThat(unfinishedIn(folder)).as("after it was taken over").isEqualTo(DECIDED);
-    }
-
-    /** The node was upgraded, and has decided something since: the earlier release goes on with that too. */
-    @Test
-    void aFolderCanGoBack() throws Exception {
-        Path folder = unpack("last-with-rocksdb");
-        Matcher self = SELF.matcher(Files.readString(folder.resolve("identity")));
-        assertThat(self.find()).isTrue();
-        work(config(folder, self.group(1), "nemcon"));
-        StoredEntries before = StoredEntries.of(folder.resolve("log"));
-        Files.createDirectories(folder.resolve("log.newer/left-by-a-crash"));
-
-        assertThat(new LogReturn(folder).run()).contains("was converted to the legacy RocksDB format");
-        assertThat(new LogReturn(folder).run()).contains("is already in the legacy RocksDB format");
-        assertThat(folder.resolve("identity")).content().startsWith("format=1\n");
-
-        Files.move(folder.resolve("log"), folder.resolve("log.returned"));
-        Files.createDirectory(folder.resolve("log.newer")); // as a crash between the two renames leaves it
-        assertThatThrownBy(() -> work(config(folder, self.group(1), "nemcon")))
-                .hasMessageContaining("run ReturnLog again");
-        assertThat(new LogReturn(folder).run()).contains("is already in the legacy RocksDB format");
-
-        LogEnd returned = new RocksDbLog().inspect(folder.resolve("log"), 0);
-        assertThat(returned.first()).isEqualTo(before.first());
-        assertThat(returned.last()).isEqualTo(before.last());
-        List<LogEntry> entries = new ArrayList<>();
-        LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
-        new RocksDbLog().read(folder.resolve("log"), 0, bytes -> entries.add(decoder.decode(bytes)));
-        assertThat(entries)
-                .as("have the checksum by which that release finds damage")
-                .isNotEmpty()
-                .allMatch(entry -> entry.hasChecksum() && !entry.isCorrupted());
-        assertThat(unfinishedIn(folder)).isEqualTo(DECIDED);
-        work(config(folder, self.group(1), "nemcon"));
     }
 }

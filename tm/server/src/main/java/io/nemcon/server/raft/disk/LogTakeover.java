@@ -19,14 +19,11 @@ import org.slf4j.LoggerFactory;
  * renamed, then the new one, then the old one is deleted. A crash before the first renaming leaves the old log as it
  * was. Afterwards the next start goes on.
  */
-public final class LogTakeover {
+final class LogTakeover {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTakeover.class);
     private static final String MAKING = "log.taken-over";
     private static final String OLD = "log.earlier";
-
-    /** Name of a log of this release while one for an earlier release takes its place. */
-    public static final String NEWER = "log.newer";
 
     private final Path log;
     private final Path making;
@@ -42,16 +39,6 @@ public final class LogTakeover {
     void goOn() throws IOException {
         if (isHalfRenamed()) {
             rename(making, log);
-        }
-    }
-
-    /** Fails if a crash has cut short the return to an earlier release, when the log had another name. */
-    void requireNotOnItsWayBack() throws LogException {
-        Path newer = log.resolveSibling(NEWER);
-        if (!Files.exists(log) && Files.exists(newer)) {
-            throw new LogException("the conversion of " + log + " to the legacy RocksDB format was"
-                    + " interrupted: run ReturnLog again to finish it, or rename " + newer + " to " + log
-                    + " to keep the current format");
         }
     }
 

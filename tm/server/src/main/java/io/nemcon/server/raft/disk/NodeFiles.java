@@ -36,7 +36,6 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
     public LogInspection requireWhole(Step beforeReplacing) throws DamagedFileException, IOException, LogException {
         LogTakeover takeover = new LogTakeover(log);
         takeover.goOn();
-        takeover.requireNotOnItsWayBack();
         long snapshot = SnapshotFolder.newest(snapshots);
         boolean replaced = new Replacement(log).goesOn(snapshot);
         if (EarlierLog.isOne(log)) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The bytes of an entry on disk: JRaft's own encoding, and before it a byte that tells changes of the group's members
  * from all others. Those are needed when the log is opened.
  */
-public final class StoredEntry {
+final class StoredEntry {
 
     private static final byte MEMBERS = 'm';
     private static final byte OTHER = 'e';
@@ -34,7 +34,7 @@ public final class StoredEntry {
     }
 
     /** Returns the entry; null if these are not the bytes of one. */
-    public static @Nullable LogEntry decode(byte[] stored) {
+    static @Nullable LogEntry decode(byte[] stored) {
         return stored.length == 0
                 ? null
                 : LogEntryV2CodecFactory.getInstance().decoder().decode(Arrays.copyOfRange(stored, 1, stored.length));
