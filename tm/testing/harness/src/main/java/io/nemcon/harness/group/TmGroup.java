@@ -49,15 +49,26 @@ public final class TmGroup implements AutoCloseable {
     /** Starts nodes that are reached at these addresses. A node behind a proxy has {@code node.listen} in its settings. */
     public static TmGroup start(Path folder, GroupLaunch launch, List<WireEndpoint> endpoints)
             throws IOException, InterruptedException {
-        TmGroup group = new TmGroup(folder.resolve("coordinators"), launch);
+        TmGroup group = startWithoutWaiting(folder, launch, endpoints);
         try {
-
-            for (int i = 0; i < endpoints.size(); i++) {
-                group.nodes.add(TmNodeProcess.start(i, endpoints, group.folder, launch));
-            }
             group.awaitLeader();
             return group;
         } catch (IOException | InterruptedException e) {
+            group.close();
+            throw e;
+        }
+    }
+
+    /** Starts the nodes and asks them nothing, so they may be of a release that this build cannot talk to. */
+    public static TmGroup startWithoutWaiting(Path folder, GroupLaunch launch, List<WireEndpoint> endpoints)
+            throws IOException {
+        TmGroup group = new TmGroup(folder.resolve("coordinators"), launch);
+        try {
+            for (int i = 0; i < endpoints.size(); i++) {
+                group.nodes.add(TmNodeProcess.start(i, endpoints, group.folder, launch));
+            }
+            return group;
+        } catch (IOException e) {
             group.close();
             throw e;
         }
