@@ -6,7 +6,6 @@ import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.node.internal.CallLocks;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +15,8 @@ import java.util.function.BooleanSupplier;
  * Decides which commands may wait to share an entry: the release of a lock that nobody waits for, an owner's report
  * that branches are finished, which frees locks too, and a claim on a lock that others wait for already. To apply them
  * soon would help nobody, and whatever changes that is a command too, which takes them along. So a thread that takes
- * one lock after the other costs the group one entry a lock, and one that gets in line again costs it none. The locks
- * of a call wait for the service's join. Written on the apply thread, read by any.
+ * one lock after the other costs the group one entry a lock, and one that gets in line again costs it none. Written
+ * on the apply thread, read by any.
  */
 final class DeferrableCommands {
 
@@ -49,8 +48,6 @@ final class DeferrableCommands {
                 || body instanceof DeciderCommand.Committed
                 || body instanceof SessionCommand.Finished finished && isFromOwner(sent, finished)) {
             return wanted::isEmpty; // only the apply thread knows which locks these free
-        } else if (body instanceof LockCommand.Acquire acquire && acquire.note().equals(CallLocks.SHARES_NEXT_ENTRY)) {
-            return () -> true;
         } else if (body instanceof LockCommand.Acquire acquire && acquire.waits()) {
             return () -> acquire.wants().stream().anyMatch(want -> wanted.contains(want.lock()));
         }

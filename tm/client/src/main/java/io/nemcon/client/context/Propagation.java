@@ -71,7 +71,7 @@ public interface Propagation {
 
     /**
      * Joins a transaction: the calling thread works in it until the scope is closed. The first time in this process
-     * this blocks for one entry of the group's log.
+     * this waits for the group's leader.
      *
      * <p>Use it for further threads of a call. If a process writes in a transaction that it has joined only in this way,
      * that is refused as the risk {@code unnumbered-call}.
@@ -83,7 +83,7 @@ public interface Propagation {
 
     /**
      * Like {@link #join}, but refuses a call that this or another process has served before, and then marks the
-     * transaction for rollback. Blocks for one entry of the group's log.
+     * transaction for rollback. Waits for the group's leader.
      *
      * @param target what is called, such as {@code POST /take}; the same at every instance of the service. A call with
      *     the same number and another target is no repeat, but was redirected

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names a transaction to another process, which joins it by {@link Propagation#join}. Immutable.
  *
- * <p>As text, for the header {@value #HEADER}: {@code 02-<gtrid>-<key>-<start index>-<milliseconds left>}, or without a
- * key {@code 01-<gtrid>-<milliseconds left>}. The gtrid has 56 hexadecimal digits, and the key and the index are in base
- * 36. Whoever has the text can work in the transaction, so keep it out of logs.
+ * <p>As text, for the header {@value #HEADER}: {@code 02-<gtrid>-<key>-<start index>-<milliseconds left>}. The gtrid has
+ * 56 hexadecimal digits, and the key and the index are in base 36. Whoever has the text can work in the transaction, so
+ * keep it out of logs. A context without a key, {@code 01-<gtrid>-<milliseconds left>}, can be read but not joined.
  *
  * @param gtrid the transaction
  * @param millisLeft time until its timeout when the context was made. Not a point in time: sender and receiver share no
@@ -60,7 +60,7 @@ public record TransactionContext(Gtrid gtrid, long millisLeft, long joinKey, lon
         }
     }
 
-    /** Creates a context without a join key. It is refused once all processes of the group know such keys. */
+    /** Creates a context without a join key. {@link Propagation#join} refuses it. */
     public TransactionContext(Gtrid gtrid, long millisLeft) {
         this(gtrid, millisLeft, JoinSecret.NO_KEY, 0);
     }

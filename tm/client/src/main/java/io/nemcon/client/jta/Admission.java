@@ -19,9 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's permission for one call to work in a transaction whose context has a join key. One request joins the
- * transaction, and refuses a repeated call or a second instance. {@link #end} must follow each admission. Used by the
- * call's thread only.
+ * The leader's permission for one call to work in a transaction. One request joins the transaction, and refuses a
+ * repeated call or a second instance. {@link #end} must follow each admission. Used by the call's thread only.
  */
 final class Admission {
 
@@ -164,7 +163,7 @@ final class Admission {
     private static List<Integer> hashesOf(Environment environment) {
         return environment.inMemoryLedger() || environment.config().embeddedLedger()
                 ? List.of()
-                : environment.identity().hashesForLocks();
+                : environment.identity().hashesForAdmission();
     }
 
     SessionId session() {

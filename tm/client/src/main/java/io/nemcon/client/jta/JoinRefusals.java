@@ -4,6 +4,7 @@ import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinRefusedException.Kind;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.client.context.ServiceCall;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
@@ -59,11 +60,25 @@ final class JoinRefusals {
                                             + " another group"
                                     : "it is " + decided.outcome() + " already"));
         } else if (result instanceof Result.NotApplicable) {
-            return JoinKey.refusal(gtrid);
+            return wrongKey(gtrid);
         } else if (result instanceof Result.Refused refusal) {
             return new JoinRefusedException(Kind.REFUSED, notJoined(gtrid) + refusal.why());
         }
         return new JoinRefusedException(Kind.UNREACHABLE, notJoined(gtrid) + "the group answered " + result);
+    }
+
+    static JoinRefusedException wrongKey(Gtrid gtrid) {
+        return new JoinRefusedException(
+                Kind.MALFORMED,
+                notJoined(gtrid) + "the header " + TransactionContext.HEADER + " has a wrong join key, so it does not"
+                        + " come from that transaction. Send the header as Nemcon has issued it");
+    }
+
+    static JoinRefusedException missingKey(Gtrid gtrid) {
+        return new JoinRefusedException(
+                Kind.MALFORMED,
+                notJoined(gtrid) + "the header " + TransactionContext.HEADER + " has no join key, so upgrade every node"
+                        + " and application that is older than Nemcon dbe6365, and pass the header on unchanged");
     }
 
     static JoinRefusedException stopping(Gtrid gtrid) {

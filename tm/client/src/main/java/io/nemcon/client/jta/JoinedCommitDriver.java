@@ -43,7 +43,7 @@ final class JoinedCommitDriver implements Terminator {
     private final JoinedTransaction transaction;
     private final JoinProtocol protocol;
     private final JoinedLocks locks;
-    private final JoinKey joinKey;
+    private final TransactionContext context;
     private final LoggedJoin loggedJoin;
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -93,7 +93,7 @@ final class JoinedCommitDriver implements Terminator {
         this.deadline = TransactionDeadline.fromNow(context.millisLeft(), environment.host());
         this.entryLock = new HostLock(environment.host());
         this.protocol = new JoinProtocol(session, context.gtrid());
-        this.joinKey = new JoinKey(environment.sessions().joinRequests(), context);
+        this.context = context;
         this.loggedJoin = new LoggedJoin(
                 session, context, deadline, environment.sessions().joinRequests());
         this.transaction = new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, parts -> {
@@ -108,8 +108,8 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     @Override
-    public JoinKey joinKey() {
-        return joinKey;
+    public TransactionContext callContext() {
+        return context;
     }
 
     SessionId session() {

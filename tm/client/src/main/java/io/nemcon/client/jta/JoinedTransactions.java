@@ -5,14 +5,12 @@ import io.nemcon.client.context.JoinRefusedException.Kind;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.session.JoinRequests;
 import io.nemcon.client.session.JoinedListener;
-import io.nemcon.client.session.SessionException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
-import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.node.host.Host;
@@ -21,12 +19,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -52,9 +46,6 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     private final Environment environment;
     private final JoinRequests requests;
     private final Map<Gtrid, JoinedCommitDriver> drivers = new ConcurrentHashMap<>();
-
-    /** The joins in progress. Only one thread joins each transaction. */
-    private final Map<Gtrid, CompletableFuture<JoinedCommitDriver>> joinsInProgress = new ConcurrentHashMap<>();
 
     private final AtomicBoolean pollInProgress = new AtomicBoolean();
     private final ReentrantLock lock = new ReentrantLock();
@@ -88,8 +79,6 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         JoinedCommitDriver driver = drivers.get(context.gtrid());
         if (driver != null) {
             return enter(driver, context);
-        } else if (!context.hasJoinKey()) {
-            return enter(joinOnce(context), context);
         }
         requireJoinable(context);
         Admission admission = Admission.ofJoin(environment, context);
@@ -121,71 +110,14 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                 this, context.withMillisLeft(cappedRemainingMs(context)), session, place, environment);
     }
 
-    private JoinedCommitDriver enter(JoinedCommitDriver driver, TransactionContext context) {
-        if (!driver.joinKey().accepts(context)) {
-            verifyKey(driver, context);
+    private static JoinedCommitDriver enter(JoinedCommitDriver driver, TransactionContext context) {
+        if (context.joinKey() != driver.callContext().joinKey()) { // The group has checked that of the first call.
+            throw JoinRefusals.wrongKey(context.gtrid());
         }
         if (!driver.tryEnterTransaction()) {
             throw JoinRefusals.completing(context.gtrid());
         }
         return driver;
-    }
-
-    /** Has the group check a key other than that of the first call. A repeated join changes nothing. */
-    private void verifyKey(JoinedCommitDriver driver, TransactionContext context) {
-        Gtrid gtrid = context.gtrid();
-        Result result = awaitJoin(requests.join(driver.session(), gtrid, context.joinKey()), context)
-                .result();
-        if (!(result instanceof Result.Joined)) {
-            throw result instanceof Result.SessionEnded
-                    ? JoinRefusals.sessionEnded(gtrid)
-                    : JoinRefusals.of(gtrid, result);
-        }
-        driver.joinKey().add(context.joinKey());
-    }
-
-    /**
-     * Joins once for all threads that arrive concurrently. If each joined separately, a late response could create a
-     * second driver after the first had voted and completed, and its work would belong to no transaction.
-     */
-    private JoinedCommitDriver joinOnce(TransactionContext context) {
-        Gtrid gtrid = context.gtrid();
-        CompletableFuture<JoinedCommitDriver> ownJoin = new CompletableFuture<>();
-        CompletableFuture<JoinedCommitDriver> otherJoin;
-        while ((otherJoin = joinsInProgress.putIfAbsent(gtrid, ownJoin)) != null) {
-            JoinedCommitDriver joined = awaitConcurrentJoin(otherJoin, context);
-            if (joined != null) {
-                return joined;
-            }
-        }
-        try {
-            JoinedCommitDriver driver = drivers.get(gtrid);
-            JoinedCommitDriver joined = driver == null ? join(context) : driver;
-            ownJoin.complete(joined);
-            return joined;
-        } finally {
-            joinsInProgress.remove(gtrid, ownJoin);
-            ownJoin.cancel(false); // If the join failed, each waiting thread tries for itself.
-        }
-    }
-
-    /** Waits for another thread's join of the same transaction. Returns null if that join fails. */
-    private @Nullable JoinedCommitDriver awaitConcurrentJoin(
-            CompletableFuture<JoinedCommitDriver> otherJoin, TransactionContext context) {
-        String notJoined = "tx " + context.gtrid() + " can't be joined: ";
-        try {
-            return environment.host().await(otherJoin, TimeUnit.MILLISECONDS.toNanos(cappedRemainingMs(context)));
-        } catch (CancellationException | ExecutionException failed) {
-            return null;
-        } catch (TimeoutException unanswered) {
-            throw new JoinRefusedException(
-                    Kind.UNREACHABLE,
-                    notJoined + "another thread is joining the same transaction, and the group has not answered it yet",
-                    unanswered);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new JoinRefusedException(Kind.UNREACHABLE, notJoined + "the thread was interrupted", interrupted);
-        }
     }
 
     static long cappedRemainingMs(TransactionContext context) {
@@ -206,30 +138,6 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                     "tx " + gtrid + " can't be joined: limit transactionsMax of " + transactionsMax
                             + " reached (nemcon.transactions-max in Spring Boot)");
         }
-    }
-
-    /** Joins a transaction without a join key, by an entry of the log. */
-    private JoinedCommitDriver join(TransactionContext context) {
-        Gtrid gtrid = context.gtrid();
-        requireJoinable(context);
-        JoinRequests.Joining joining;
-        try {
-            joining = awaitJoin(requests.join(gtrid), context);
-        } catch (SessionException noSession) {
-            throw JoinRefusals.unanswered(gtrid, noSession);
-        }
-        if (joining.result() instanceof Result.Joined joined) {
-            JoinedCommitDriver driver =
-                    drivers.computeIfAbsent(gtrid, of -> createDriver(context, joining.session(), joined.place()));
-            environment.workers().startPeriodicChecks();
-            return driver;
-        }
-        throw JoinRefusals.of(gtrid, joining.result());
-    }
-
-    private JoinRequests.Joining awaitJoin(CompletableFuture<JoinRequests.Joining> answer, TransactionContext context) {
-        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(cappedRemainingMs(context));
-        return JoinRefusals.await(environment.host(), context.gtrid(), answer, timeoutNanos);
     }
 
     /** Returns the session under which this process has joined the transaction; null if it has not. */
@@ -256,8 +164,7 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
         Host host = environment.host();
         long untilNanos = host.nanoTime() + timeout.toNanos();
         try {
-            while ((!joinsInProgress.isEmpty() || requests.hasAdmissions() || !drivers.isEmpty())
-                    && untilNanos - host.nanoTime() > 0) {
+            while ((requests.hasAdmissions() || !drivers.isEmpty()) && untilNanos - host.nanoTime() > 0) {
                 host.sleep(DRAIN_POLL_NANOS);
             }
         } catch (InterruptedException interrupted) {

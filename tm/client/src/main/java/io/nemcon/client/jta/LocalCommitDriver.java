@@ -56,7 +56,7 @@ final class LocalCommitDriver {
     private final BranchCalls branches;
     private final boolean propagated;
 
-    /** The start index that the transaction's calls have carried; 0 if they had none. */
+    /** The start index that the transaction's calls have carried; 0 if it was not propagated. */
     private final long startIndex;
 
     private final TransactionLocks locks;
@@ -120,13 +120,9 @@ final class LocalCommitDriver {
         this.branches = new BranchCalls(protocol, parts, description, statusListener);
         // Completion has begun, so the transaction can no longer be propagated after this read.
         this.propagated = parts.transaction().isPropagated();
-        this.startIndex = propagated ? parts.transaction().joinKey().startIndex() : 0;
+        this.startIndex = propagated ? parts.transaction().callContext().startIndex() : 0;
         if (propagated) {
             protocol.markPropagated();
-        }
-        if (propagated && startIndex == 0) {
-            // A joined process may hold locks for the transaction, and an older leader does not ask for the report.
-            branches.enableImmediateReports();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.TransactionSlot;
@@ -45,7 +46,7 @@ final class LocalTerminator implements Terminator {
     private volatile @Nullable Throwable unexpectedFailure;
 
     /** Null until the transaction is propagated. Guarded by this. */
-    private @Nullable JoinKey joinKey;
+    private @Nullable TransactionContext callContext;
 
     LocalTerminator(TransactionSlot slot, TransactionParts parts) {
         this.slot = slot;
@@ -211,11 +212,12 @@ final class LocalTerminator implements Terminator {
     }
 
     @Override
-    public synchronized JoinKey joinKey() {
-        if (joinKey == null) {
-            joinKey = new JoinKey(parts.environment().sessions().joinRequests(), slot.gtrid(), slot.joinKey());
+    public synchronized TransactionContext callContext() {
+        if (callContext == null) {
+            long startIndex = parts.environment().sessions().joinRequests().committedIndex();
+            callContext = new TransactionContext(slot.gtrid(), 0, slot.joinKey(), Math.max(1, startIndex));
         }
-        return joinKey;
+        return callContext;
     }
 
     @Override

@@ -25,7 +25,6 @@ final class LoggedJoin {
         this.context = context;
         this.deadline = deadline;
         this.requests = requests;
-        this.logged = !context.hasJoinKey();
     }
 
     /** Waits until the join is in the log. Returns null then, and otherwise why it is not. */
@@ -36,8 +35,7 @@ final class LoggedJoin {
         }
         try {
             Result result = deadline.awaitUninterruptibly(
-                            requests.join(session, context.gtrid(), context.joinKey()), deadline.expiresAtNanos())
-                    .result();
+                    requests.join(session, context.gtrid(), context.joinKey()), deadline.expiresAtNanos());
             logged = result instanceof Result.Joined;
             return result instanceof Result.Joined ? null : result;
         } catch (ExecutionException failed) {

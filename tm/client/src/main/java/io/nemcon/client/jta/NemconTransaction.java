@@ -184,15 +184,15 @@ public class NemconTransaction implements Transaction {
             throw new RiskRefusedException(unsafe);
         }
         onCoordinated();
-        TransactionContext context = joinKey().toSend();
+        TransactionContext context = callContext();
         // Set before the check, because the completing thread reads it once completion has begun.
         propagated = true;
         requireOpen("it can't be propagated to another service");
         return context.withMillisLeft(Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
     }
 
-    JoinKey joinKey() {
-        return terminator.joinKey();
+    TransactionContext callContext() {
+        return terminator.callContext();
     }
 
     /** Returns the tracker of this transaction's service calls, which is created on first use. */

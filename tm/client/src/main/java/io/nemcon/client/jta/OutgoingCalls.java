@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the service calls that this process sends in one transaction. A service normally replies with a receipt, a
- * header that confirms its join. Without one, it may use an older client, or may have worked outside the transaction;
- * the coordinator's list of joined sessions shows which. Thread-safe.
+ * header that confirms its join. Without one, the header may have been lost, or the service may have worked outside the
+ * transaction; the coordinator's list of joined sessions shows which. Thread-safe.
  */
 final class OutgoingCalls {
 
@@ -68,7 +68,6 @@ final class OutgoingCalls {
     private final Set<SessionId> sessionsMatchedToCalls = new HashSet<>();
 
     private CompletableFuture<?> pendingJoinChecks = CompletableFuture.completedFuture(null);
-    private CompletableFuture<?> preCommitCheck = CompletableFuture.completedFuture(null);
     private boolean servedCallback;
     private boolean hasSentCall;
     private volatile boolean servedNumberedCall;
@@ -141,7 +140,7 @@ final class OutgoingCalls {
             pendingJoinChecks = CompletableFuture.allOf(pendingJoinChecks, checked);
         }
         JoinRequests requests = environment.sessions().joinRequests();
-        requests.listJoins(transaction.gtrid(), transaction.joinKey().startIndex())
+        requests.listJoins(transaction.gtrid(), transaction.callContext().startIndex())
                 .whenComplete((joins, failure) -> {
                     try {
                         if (failure == null) {
@@ -254,13 +253,6 @@ final class OutgoingCalls {
     }
 
     /**
-     * Makes the commit wait for a check that may mark the transaction rollback-only. A rollback does not wait for it.
-     */
-    synchronized void setPreCommitCheck(CompletableFuture<?> check) {
-        preCommitCheck = check;
-    }
-
-    /**
      * Waits for the pending checks with the coordinator. Call it before the transaction completes, because the
      * coordinator then forgets who joined.
      */
@@ -274,7 +266,7 @@ final class OutgoingCalls {
         }
         CompletableFuture<?> pending;
         synchronized (this) {
-            pending = commits ? CompletableFuture.allOf(pendingJoinChecks, preCommitCheck) : pendingJoinChecks;
+            pending = pendingJoinChecks;
         }
         try {
             if (!pending.isDone()) {
@@ -368,11 +360,11 @@ final class OutgoingCalls {
         }
 
         /**
-         * Every service that can read a join key sends receipts. A join that the group knows is then no proof, because
-         * the service may have redirected the request to a host that has done the work by itself.
+         * Over HTTP, a join that the group knows is no proof, because the service may have redirected the request to a
+         * host that has done the work by itself.
          */
         private void reportIfReceiptWasDue(String service) {
-            if (overHttp && numbered.context().hasJoinKey()) {
+            if (overHttp) {
                 report(
                         RiskKind.UNCONFIRMED_CALL,
                         CallNames.asSubject(service),

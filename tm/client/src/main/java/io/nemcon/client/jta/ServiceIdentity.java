@@ -48,8 +48,8 @@ final class ServiceIdentity {
         return sessions.resources();
     }
 
-    /** Returns the hashes after which the service's locks are named. */
-    List<Integer> hashesForLocks() {
+    /** Returns the hashes by which the leader recognizes the instances of this service. */
+    List<Integer> hashesForAdmission() {
         return resources().stream()
                 .sorted()
                 .limit(RESOURCES_MAX)

@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.core.commit.Told;
@@ -55,8 +56,8 @@ interface Terminator {
      */
     default void releaseIdleConnections() {}
 
-    /** Returns what this process knows of the transaction's join key. */
-    JoinKey joinKey();
+    /** Returns the join key and the start index that all calls of the transaction carry. Its time left means nothing. */
+    TransactionContext callContext();
 
     /** Whether a commit on the calling thread would depend on a lock, or on another process. */
     default boolean dependsOnOthers() {

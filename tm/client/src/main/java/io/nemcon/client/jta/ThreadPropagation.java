@@ -8,9 +8,7 @@ import io.nemcon.client.context.Participant;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Reason;
@@ -30,8 +28,6 @@ final class ThreadPropagation implements Propagation {
     private final List<JoinListener> listeners = new CopyOnWriteArrayList<>();
     private final ThreadTransactions threadTransactions;
     private final JoinedTransactions joinedTransactions;
-    private final DuplicateCallGuard callGuard;
-    private final InstanceLocks instanceLocks;
 
     /**
      * The call for which each thread has joined a transaction; null if it has not joined one. Not static, because each
@@ -55,8 +51,6 @@ final class ThreadPropagation implements Propagation {
         this.closeTimeout = closeTimeout;
         this.threadTransactions = environment.threadTransactions();
         this.joinedTransactions = joinedTransactions;
-        this.callGuard = new DuplicateCallGuard(environment);
-        this.instanceLocks = new InstanceLocks(environment, callGuard);
     }
 
     @Override
@@ -81,11 +75,7 @@ final class ThreadPropagation implements Propagation {
         TransactionContext context = require();
         if (!(transaction instanceof JoinedTransaction)
                 && transaction.outgoingCalls().noteFirstCall()) {
-            if (context.hasJoinKey()) {
-                Admission.describeCaller(environment, transaction, context);
-            } else {
-                instanceLocks.lockForCallbacks(transaction);
-            }
+            Admission.describeCaller(environment, transaction, context);
         }
         return transaction.outgoingCalls().beginCall(context);
     }
@@ -115,6 +105,7 @@ final class ThreadPropagation implements Propagation {
 
     @Override
     public ThreadScope join(TransactionContext context) {
+        requireJoinKey(context);
         ServedCall before = servedCall.get();
         ThreadScope scope = enterTransaction(context, before == null ? ServedCall.UNNUMBERED : before, null);
         if (scope.transaction().outgoingCalls().hasServedNumberedCall()) {
@@ -123,25 +114,21 @@ final class ThreadPropagation implements Propagation {
         return scope;
     }
 
+    private static void requireJoinKey(TransactionContext context) {
+        if (!context.hasJoinKey()) {
+            throw JoinRefusals.missingKey(context.gtrid());
+        }
+    }
+
     /** A call's work may continue on another thread after the call's own thread has let other instances in. */
     private void keepOtherInstancesOut(ThreadScope scope) {
         TransactionContext context = scope.context();
         try {
-            if (context.hasJoinKey()) {
-                SessionId self = Objects.requireNonNullElse(
-                        sessionIn(context.gtrid()), context.gtrid().session());
-                Admission admission = Admission.ofContinuedCall(environment, context, self);
-                admission.keepUntilCompleted(scope.transaction());
-                scope.setFinalCleanup(() -> admission.end(scope.transaction()));
-                return;
-            }
-            InstanceLocks.InstanceLock instance = instanceLocks.requestLock(context.gtrid(), false);
-            if (instance != null) {
-                scope.setFinalCleanup(() -> instance.releaseUnlessWritten(scope.transaction()));
-                if (!instance.awaitGrant(context)) {
-                    throw JoinRefusals.continuedAtWrongInstance(context.gtrid());
-                }
-            }
+            SessionId self = Objects.requireNonNullElse(
+                    sessionIn(context.gtrid()), context.gtrid().session());
+            Admission admission = Admission.ofContinuedCall(environment, context, self);
+            admission.keepUntilCompleted(scope.transaction());
+            scope.setFinalCleanup(() -> admission.end(scope.transaction()));
         } catch (JoinRefusedException refused) {
             scope.transaction()
                     .markForRollback(new RollbackCause(Reason.APPLICATION, String.valueOf(refused.getMessage())));
@@ -157,16 +144,15 @@ final class ThreadPropagation implements Propagation {
 
     @Override
     public JoinedScope joinOnce(NumberedCall call, String target, @Nullable String participants) {
+        requireJoinKey(call.context());
         List<Participant> known = ServiceCall.parseParticipants(participants, call);
         List<Participant> others = rejectIfWrongInstance(call.context().gtrid(), known);
         ServedCall served = new ServedCall(call.context().gtrid(), call.number(), target);
         ThreadScope scope;
         if (served.equals(servedCall.get())) {
             scope = enterTransaction(call.context(), served, null); // The request is passing through a second filter.
-        } else if (call.context().hasJoinKey()) {
-            scope = admitCallAndEnterTransaction(call, served);
         } else {
-            scope = lockCallAndEnterTransaction(call, served);
+            scope = admitCallAndEnterTransaction(call, served);
         }
         scope.setServedCall(call, known);
         scope.transaction().setWrittenByUnnamedServices(writtenByUnnamedServices(others));
@@ -246,49 +232,6 @@ final class ThreadPropagation implements Propagation {
         return scope;
     }
 
-    private ThreadScope lockCallAndEnterTransaction(NumberedCall call, ServedCall served) {
-        String target = served.target();
-        LockName lock = DuplicateCallGuard.lockNameOf(call, target);
-        Gtrid gtrid = call.context().gtrid();
-        boolean joins = sessionIn(gtrid) == null;
-        InstanceLocks.InstanceLock instance = instanceLocks.requestLock(gtrid, true);
-        LockClaim claim = null;
-        ThreadScope scope = null;
-        boolean admitted = false;
-        try {
-            claim = callGuard.requestLocks(List.of(lock), false, joins);
-            scope = enterTransaction(call.context(), served, null);
-            callGuard.rejectIfDuplicate(claim, scope.transaction(), call, target);
-            if (instance != null) {
-                awaitInstanceLock(instance, scope, claim, call);
-            }
-            scope.transaction().whenCompleted(claim::releaseLater);
-            admitted = true;
-            return scope;
-        } finally {
-            if (!admitted) {
-                if (claim != null) {
-                    claim.release();
-                }
-                if (instance != null) {
-                    instance.releaseUnlessWritten(null);
-                }
-                if (scope != null) {
-                    scope.close();
-                }
-            }
-        }
-    }
-
-    private void awaitInstanceLock(
-            InstanceLocks.InstanceLock instance, ThreadScope scope, LockClaim claimOfCall, NumberedCall call) {
-        if (!instance.awaitGrant(call.context())) {
-            callGuard.releaseAndWait(claimOfCall, call);
-            throw JoinRefusals.wrongInstance(call.context().gtrid(), environment.identity());
-        }
-        scope.setFinalCleanup(() -> instance.releaseUnlessWritten(scope.transaction()));
-    }
-
     @Override
     public boolean isJoined() {
         return servedCall.get() != null;
@@ -315,8 +258,8 @@ final class ThreadPropagation implements Propagation {
         if (begunHere.isCompleted()) {
             throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " has already ended");
         }
-        if (!begunHere.joinKey().accepts(context)) {
-            throw JoinKey.refusal(context.gtrid());
+        if (context.joinKey() != begunHere.callContext().joinKey()) {
+            throw JoinRefusals.wrongKey(context.gtrid());
         }
         if (admission != null) {
             admission.keepUntilCompleted(begunHere);

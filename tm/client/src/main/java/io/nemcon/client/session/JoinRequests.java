@@ -2,13 +2,11 @@ package io.nemcon.client.session;
 
 import io.nemcon.core.calls.CallAnswer;
 import io.nemcon.core.calls.CallRequest;
-import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.JoinedVote;
 import io.nemcon.core.protocol.LockCommand;
-import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
@@ -20,22 +18,10 @@ import java.util.concurrent.CompletableFuture;
 /** Requests about transactions that other processes began. Thread-safe; futures fail as the channel's do. */
 public final class JoinRequests {
 
-    /**
-     * The answer to a join.
-     *
-     * @param session the session that asked, and that has joined if the result says so
-     */
-    public record Joining(SessionId session, Result result) {}
-
     private final Sessions sessions;
 
     JoinRequests(Sessions sessions) {
         this.sessions = sessions;
-    }
-
-    /** Whether calls may carry join keys, because all nodes and applications know them. May wait for the group. */
-    public boolean areKeysKnownToAll() {
-        return sessions.joinKeys().isKnownToAll();
     }
 
     /** Returns the index of an entry of the group's log that is committed by now. */
@@ -64,19 +50,13 @@ public final class JoinRequests {
         });
     }
 
-    /** Logs a join under the current session, without a key. */
-    public CompletableFuture<Joining> join(Gtrid gtrid) throws SessionException {
-        return join(sessions.succession().alive().id(), gtrid, JoinSecret.NO_KEY);
-    }
-
     /** Logs a join of one of this process's sessions. The result is NotApplicable if the key is not accepted. */
-    public CompletableFuture<Joining> join(SessionId id, Gtrid gtrid, long key) {
+    public CompletableFuture<Result> join(SessionId id, Gtrid gtrid, long key) {
         ClientSession session = sessions.succession().find(id);
         if (session == null) {
-            return CompletableFuture.completedFuture(new Joining(id, new Result.SessionEnded(id)));
+            return CompletableFuture.completedFuture(new Result.SessionEnded(id));
         }
-        return sessions.request(session, new SessionCommand.Join(gtrid, key))
-                .thenApply(result -> new Joining(id, result));
+        return sessions.request(session, new SessionCommand.Join(gtrid, key));
     }
 
     /** Like {@link TransactionSlot#announce}, for a session that has joined the transaction. */
@@ -144,12 +124,9 @@ public final class JoinRequests {
     /**
      * Asks which sessions have joined a transaction. The answer is empty if the transaction can't commit any more.
      *
-     * @param startIndex see {@link CallRequest}; 0 if the transaction's joins are logged before their work
+     * @param startIndex see {@link CallRequest}
      */
     public CompletableFuture<Optional<List<SessionId>>> listJoins(Gtrid gtrid, long startIndex) {
-        if (startIndex == 0) {
-            return describe(gtrid).thenApply(JoinRequests::joinsOf);
-        }
         return sessions.group()
                 .askAboutCalls(new CallRequest.ListJoins(sessions.id(), gtrid, startIndex))
                 .thenCompose(answer -> answer instanceof CallAnswer.NotYet
@@ -158,14 +135,6 @@ public final class JoinRequests {
                                 answer instanceof CallAnswer.Joins joins
                                         ? Optional.of(joins.sessions())
                                         : Optional.empty()));
-    }
-
-    private static Optional<List<SessionId>> joinsOf(Answer answer) {
-        return answer instanceof Answer.TransactionDetail known && known.info().outcome() == Outcome.PENDING
-                ? Optional.of(known.joined().stream()
-                        .map(Answer.JoinedSession::session)
-                        .toList())
-                : Optional.empty();
     }
 
     /** Asks what became of these transactions. */

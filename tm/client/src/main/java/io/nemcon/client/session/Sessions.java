@@ -54,7 +54,6 @@ public final class Sessions implements AutoCloseable {
     private final CompletionReportBatcher<FinishedBranch> reports;
     private final Deciders deciders;
     private final LogPositions positions;
-    private final JoinKeySupport joinKeys;
     private final IncidentReports incidents = new IncidentReports(this);
     private final AdmittedRuns runs = new AdmittedRuns(this);
     private final ClosedResources closedResources = new ClosedResources(this);
@@ -84,7 +83,6 @@ public final class Sessions implements AutoCloseable {
         this.config = config;
         this.timer = host.timer("nemcon-session-" + config.name());
         this.positions = new LogPositions(this);
-        this.joinKeys = new JoinKeySupport(this);
         this.reports = new CompletionReportBatcher<>(
                 this,
                 CompletionReportBatcher.Pace.SOON,
@@ -268,10 +266,6 @@ public final class Sessions implements AutoCloseable {
     /** Returns the requests about transactions that other processes began. */
     public JoinRequests joinRequests() {
         return new JoinRequests(this);
-    }
-
-    JoinKeySupport joinKeys() {
-        return joinKeys;
     }
 
     void tellJoined(JoinedListener listener) {

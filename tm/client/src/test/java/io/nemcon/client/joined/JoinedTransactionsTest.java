@@ -12,20 +12,19 @@ import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinRefusedException.Kind;
 import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.LedgerNode;
@@ -152,32 +151,32 @@ class JoinedTransactionsTest {
         TransactionContext genuine = begin();
         callService(stock, genuine, scope -> enlist(stock, "shelf", shelf));
 
-        for (long key : new long[] {0, genuine.joinKey() + 1}) {
-            TransactionContext guessed = new TransactionContext(
-                    genuine.gtrid(), genuine.millisLeft(), key, key == 0 ? 0 : genuine.startIndex());
-            for (Nemcon process : List.of(stock, mail, app)) {
-                assertThatThrownBy(() -> callService(process, guessed, JoinedScope::setRollbackOnly))
-                        .isInstanceOf(JoinRefusedException.class)
-                        .hasMessageContaining("has a wrong join key or none")
-                        .hasMessageNotContaining(Long.toUnsignedString(genuine.joinKey(), 36));
-            }
+        TransactionContext guessed = new TransactionContext(
+                genuine.gtrid(), genuine.millisLeft(), genuine.joinKey() + 1, genuine.startIndex());
+        for (Nemcon process : List.of(stock, mail, app)) {
+            assertThatThrownBy(() -> callService(process, guessed, JoinedScope::setRollbackOnly))
+                    .isInstanceOf(JoinRefusedException.class)
+                    .hasMessageContaining("has a wrong join key")
+                    .hasMessageNotContaining(Long.toUnsignedString(genuine.joinKey(), 36));
         }
         app.transactionManager().commit();
         assertThat(shelf.calls()).contains("commit");
     }
 
     @Test
-    void contextsHaveNoKeyWhileAnOlderApplicationIsInTheGroup() throws Exception {
-        try (GroupChannel older = node.channel("older")) {
-            older.propose(new Command.OpenSession(1, 2, SessionKind.CLIENT, "older", 60_000))
-                    .get(20, TimeUnit.SECONDS);
+    void callWithoutAJoinKeyIsRefusedWithTheUpgradeStep() throws Exception {
+        TransactionContext genuine = begin();
+        callService(stock, genuine, scope -> enlist(stock, "shelf", shelf));
 
-            TransactionContext context = begin();
-            assertThat(context.toHeader()).matches("01-[0-9a-f]{56}-[0-9]+");
-            callService(stock, context, scope -> enlist(stock, "shelf", shelf));
-            callService(app, context, scope -> enlist(app, "orders", orders));
-            app.transactionManager().commit();
+        TransactionContext keyless = TransactionContext.parse("01-" + genuine.gtrid() + "-5000");
+        String step = "has no join key, so upgrade every node and application";
+        for (Nemcon process : List.of(stock, mail, app)) {
+            assertJoinRefused(process, keyless, Kind.MALFORMED, step);
+            assertThatThrownBy(() -> process.propagation().joinOnce(new NumberedCall(keyless, 1), "POST /take"))
+                    .isInstanceOf(JoinRefusedException.class)
+                    .hasMessageContaining(step);
         }
+        app.transactionManager().commit();
         assertThat(shelf.calls()).contains("commit");
     }
 
@@ -530,8 +529,12 @@ class JoinedTransactionsTest {
         Gtrid gtrid = context.gtrid();
         Gtrid foreign =
                 new Gtrid(new io.nemcon.core.id.GroupId(5), gtrid.incarnation(), gtrid.session(), gtrid.sequence());
-        assertJoinRefused(stock, new TransactionContext(foreign, 1_000), Kind.OVER, "belongs to another group");
-        assertJoinRefused(stock, new TransactionContext(gtrid, 0), Kind.OVER, "already timed out");
+        assertJoinRefused(
+                stock,
+                new TransactionContext(foreign, 1_000, context.joinKey(), context.startIndex()),
+                Kind.OVER,
+                "belongs to another group");
+        assertJoinRefused(stock, context.withMillisLeft(0), Kind.OVER, "already timed out");
         assertThatThrownBy(() -> stock.propagation().joinRequired(null))
                 .isInstanceOfSatisfying(JoinRefusedException.class, missing -> assertThat(missing.kind())
                         .isEqualTo(Kind.MISSING));

@@ -21,11 +21,6 @@ import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.LockAnswer;
-import io.nemcon.core.protocol.LockCommand;
-import io.nemcon.core.protocol.LockQuery;
-import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.ForwardingGroupChannel;
@@ -63,8 +58,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -74,8 +67,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests what a caller can rely on when it calls services in a transaction. Each process is represented by a separate
  * client of one coordinator node.
  */
-@ParameterizedClass
-@EnumSource(CallKind.class)
 class ServiceCallGuaranteesTest {
 
     private static final ResourceName SHELF = new ResourceName("shelf");
@@ -88,9 +79,6 @@ class ServiceCallGuaranteesTest {
     private List<String> acceptedRisks = List.of();
     private boolean proxyRemovesParticipantsHeader;
 
-    @Parameter
-    CallKind kind;
-
     private LedgerNode node;
     private Nemcon orders;
     private Nemcon stock;
@@ -101,7 +89,6 @@ class ServiceCallGuaranteesTest {
                 Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);
-        kind.prepare(node);
         orders = openClient("orders", UnaryOperator.identity());
         stock = startServiceInstance("stock");
     }
@@ -336,12 +323,7 @@ class ServiceCallGuaranteesTest {
 
         assertThatThrownBy(orders.transactionManager()::commit)
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContaining(refusalWithoutReceipt("mail"));
-    }
-
-    /** With a join key, a receipt is due. Without one, the group is asked who has joined. */
-    private String refusalWithoutReceipt(String service) {
-        return kind == CallKind.WITH_JOIN_KEY ? "unconfirmed-call:" + service : service + " has not joined";
+                .hasMessageContaining("unconfirmed-call:mail");
     }
 
     @Test
@@ -402,7 +384,7 @@ class ServiceCallGuaranteesTest {
         call.repliedOverHttp(
                 "mail", "POST", 200, new Receipt(call.numbered().number() + 1, Receipt.Kind.JOINED).toHeader());
 
-        assertThatThrownBy(orders.transactionManager()::commit).hasMessageContaining(refusalWithoutReceipt("mail"));
+        assertThatThrownBy(orders.transactionManager()::commit).hasMessageContaining("unconfirmed-call:mail");
     }
 
     @Test
@@ -422,11 +404,6 @@ class ServiceCallGuaranteesTest {
         orders.transactionManager().commit();
 
         assertThat(shelf.calls()).contains("commit");
-        LockQuery.Locks all = new LockQuery.Locks("", "", 10);
-        await().atMost(TIMEOUT)
-                .until(() -> ((LockAnswer.Locks) awaitResult(orders.agentPort().query(all)))
-                        .locks()
-                        .isEmpty());
     }
 
     @Test
@@ -440,31 +417,6 @@ class ServiceCallGuaranteesTest {
 
         assertThatThrownBy(() -> callService(orders, second, true, scope -> {}))
                 .hasMessageContaining("second instance");
-    }
-
-    @Test
-    void rollbackDoesNotWaitForCallersUnansweredInstanceLockRequest() throws Exception {
-        Nemcon caller = openClient("shop", channel -> new ForwardingGroupChannel(channel) {
-            @Override
-            public CompletableFuture<Result> propose(Command command) {
-                if (command instanceof Command.FromSession request && request.body() instanceof LockCommand.Acquire) {
-                    events.add("unanswered");
-                    return new CompletableFuture<>();
-                }
-                return super.propose(command);
-            }
-        });
-        awaitResult(caller.agentPort().request(new SessionCommand.RegisterAgent(SHELF, 1)));
-
-        awaitResult(threads.submit(() -> {
-            caller.transactionManager().setTransactionTimeout(3_600);
-            caller.transactionManager().begin();
-            caller.propagation().beginCall();
-            caller.transactionManager().rollback();
-            return events.add("rolled back");
-        }));
-
-        assertThat(events).endsWith("rolled back").hasSize(kind == CallKind.WITH_JOIN_KEY ? 1 : 2);
     }
 
     private Nemcon startNamedStockInstance(String name, String database) throws Exception {
@@ -617,7 +569,7 @@ class ServiceCallGuaranteesTest {
      * expected counts.
      */
     @Test
-    void twoCalledServicesCostOneLogEntryOrThreeWithoutJoinKeys() throws Exception {
+    void twoCalledServicesCostOneLogEntry() throws Exception {
         List<String> requests = new CopyOnWriteArrayList<>();
         Nemcon caller = startServiceInstance("caller", channel -> recordingChannel(channel, requests));
         List<Nemcon> services = List.of(
@@ -640,9 +592,9 @@ class ServiceCallGuaranteesTest {
                     caller.transactionManager().commit();
 
                     assertThat(node.appliedIndex() - indexBefore)
-                            .as("the decision, and without a key two joins")
-                            .isEqualTo(kind == CallKind.WITH_JOIN_KEY ? 1 : 3);
-                    assertThat(requests).hasSizeLessThanOrEqualTo(kind == CallKind.WITH_JOIN_KEY ? 9 : 15);
+                            .as("the decision")
+                            .isEqualTo(1);
+                    assertThat(requests).hasSizeLessThanOrEqualTo(9);
                 });
     }
 

@@ -11,8 +11,6 @@ import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.TransactionContext;
-import io.nemcon.core.protocol.LockAnswer;
-import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.node.LedgerNode;
 import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.host.Host;
@@ -30,26 +28,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests duplicate service calls and timeouts, with a caller and two service instances that share one coordinator node.
  */
-@ParameterizedClass
-@EnumSource(CallKind.class)
 class ServiceCallRetryAndTimeoutTest {
 
     private static final String TAKE_ENDPOINT = "POST /take";
 
     @TempDir
     Path folder;
-
-    @Parameter
-    CallKind kind;
 
     private LedgerNode node;
     private Nemcon caller;
@@ -63,7 +53,6 @@ class ServiceCallRetryAndTimeoutTest {
                 Host.real(), LedgerNodeConfig.forGroup(), new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);
-        kind.prepare(node);
         caller = openClient("caller");
         firstInstance = openClient("first");
         secondInstance = openClient("second");
@@ -88,11 +77,6 @@ class ServiceCallRetryAndTimeoutTest {
 
     private static void serveCall(Nemcon service, NumberedCall call, String target) {
         service.propagation().joinOnce(call, target).close();
-    }
-
-    private List<LockAnswer.LockInfo> callDeduplicationLocks() throws Exception {
-        LockQuery.Locks query = new LockQuery.Locks("nemcon-call/", "", 10);
-        return ((LockAnswer.Locks) caller.agentPort().query(query).get(20, TimeUnit.SECONDS)).locks();
     }
 
     /**
@@ -131,16 +115,13 @@ class ServiceCallRetryAndTimeoutTest {
     }
 
     @Test
-    void commitReleasesDeduplicationLockAndLateDuplicateCallIsStillRefused() throws Exception {
+    void duplicateCallThatArrivesAfterTheCommitIsRefused() throws Exception {
         NumberedCall call = new NumberedCall(begin(), 1);
         serveCall(firstInstance, call, TAKE_ENDPOINT);
-        assertThat(callDeduplicationLocks()).hasSize(kind == CallKind.WITH_JOIN_KEY ? 0 : 1);
         transactions.commit();
 
-        await().until(() -> callDeduplicationLocks().isEmpty());
         assertThatThrownBy(() -> serveCall(secondInstance, call, TAKE_ENDPOINT))
                 .isInstanceOf(JoinRefusedException.class);
-        await().until(() -> callDeduplicationLocks().isEmpty());
     }
 
     @Test

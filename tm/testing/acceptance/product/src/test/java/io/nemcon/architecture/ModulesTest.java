@@ -86,7 +86,7 @@ class ModulesTest {
             .layer("local commit")
             .definedBy(nameMatching(JTA + "(LocalTerminator|LocalCommitDriver|LastResource|ServicesPhaseTwo).*"))
             .layer("joined transactions")
-            .definedBy(nameMatching(JTA + "(Joined|ThreadPropagation|ThreadScope|InstanceLocks|DuplicateCallGuard).*"))
+            .definedBy(nameMatching(JTA + "(Joined|ThreadPropagation|ThreadScope).*"))
             .whereLayer("local commit")
             .mayNotAccessAnyLayer()
             .whereLayer("joined transactions")

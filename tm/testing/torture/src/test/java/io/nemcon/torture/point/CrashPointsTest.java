@@ -98,7 +98,6 @@ class CrashPointsTest {
                     "io.nemcon.agent.RecoveryWait",
                     Set.of("queryKnownResources", "queryOpenIncidents", "hasOnlyLostBranches")),
             Map.entry("io.nemcon.client.branch.Branch", Set.of("prepare", "commitLater")),
-            Map.entry("io.nemcon.client.session.JoinKeySupport", Set.of("ask")),
             Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe", "listJoins")),
             // These need a second instance or a call across an election. The model admission.pml covers them.
             Map.entry("io.nemcon.client.session.ServiceSession", Set.of("send")),
