@@ -145,17 +145,7 @@ public interface Branch {
      * other branches; empty if there is none. Must not query the database.
      */
     default Optional<String> multiResourceAdvice() {
-        return Optional.of(wayBesideOthers()).filter(advice -> !advice.isEmpty());
-    }
-
-    /**
-     * Returns the {@link #multiResourceAdvice}, or an empty string if there is none.
-     *
-     * @deprecated implement and call {@link #multiResourceAdvice}, whose default calls this method
-     */
-    @Deprecated
-    default String wayBesideOthers() {
-        return "";
+        return Optional.empty();
     }
 
     /**
@@ -166,17 +156,7 @@ public interface Branch {
      * @return why the database cannot be the last resource, and how to change that; empty if it can
      */
     default Optional<String> lastResourceRefusal() {
-        return Optional.of(readyToDecide()).filter(reason -> !reason.isEmpty());
-    }
-
-    /**
-     * Returns the {@link #lastResourceRefusal}, or an empty string if the database can be the last resource.
-     *
-     * @deprecated implement and call {@link #lastResourceRefusal}, whose default calls this method
-     */
-    @Deprecated
-    default String readyToDecide() {
-        return "";
+        return Optional.empty();
     }
 
     /**

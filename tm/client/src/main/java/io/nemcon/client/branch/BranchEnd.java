@@ -12,21 +12,6 @@ import io.nemcon.core.commit.Ended;
  */
 public record BranchEnd(Ended ended, String why, boolean awaitsRedoCopy) {
 
-    /** The result type for adapters written against the first release. New adapters use {@link Ended}. */
-    public enum Kind {
-        COMMITTED(Ended.COMMITTED),
-        ROLLED_BACK(Ended.ROLLED_BACK),
-        MIXED(Ended.MIXED),
-        UNSETTLED(Ended.UNSETTLED),
-        LOST(Ended.LOST);
-
-        private final Ended ended;
-
-        Kind(Ended ended) {
-            this.ended = ended;
-        }
-    }
-
     public static final BranchEnd COMMITTED = new BranchEnd(Ended.COMMITTED, "");
     public static final BranchEnd ROLLED_BACK = new BranchEnd(Ended.ROLLED_BACK, "");
 
@@ -38,17 +23,7 @@ public record BranchEnd(Ended ended, String why, boolean awaitsRedoCopy) {
         this(ended, why, false);
     }
 
-    /** Creates a result from the older {@link Kind}, for compatibility with existing adapters. */
-    public BranchEnd(Kind kind, String why) {
-        this(kind.ended, why);
-    }
-
     public static BranchEnd unsettled(String why) {
         return new BranchEnd(Ended.UNSETTLED, why);
-    }
-
-    /** Returns the result as the older {@link Kind}. New code uses {@link #ended}. */
-    public Kind kind() {
-        return ended == Ended.HEURISTIC_ROLLBACK ? Kind.ROLLED_BACK : Kind.valueOf(ended.name());
     }
 }

@@ -13,6 +13,7 @@ import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -300,9 +301,8 @@ public class FakeBranch implements Branch, BranchFactory {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // The client must still ask adapters that implement only the released method.
-    public String readyToDecide() {
-        return notReadyReason;
+    public Optional<String> lastResourceRefusal() {
+        return Optional.of(notReadyReason).filter(reason -> !reason.isEmpty());
     }
 
     @Override

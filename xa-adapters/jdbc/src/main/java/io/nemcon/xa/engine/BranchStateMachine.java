@@ -270,12 +270,6 @@ public class BranchStateMachine implements Branch {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // Wrappers that were compiled with a release call it.
-    public String wayBesideOthers() {
-        return multiResourceAdvice().orElse("");
-    }
-
-    @Override
     public Optional<String> multiResourceAdvice() {
         LastResourcePort port = transaction.lastResource();
         return port == null ? Optional.empty() : port.multiResourceAdvice();
@@ -285,12 +279,6 @@ public class BranchStateMachine implements Branch {
     public int costOfPrepare() {
         LastResourcePort port = transaction.lastResource();
         return port == null ? 0 : port.costOfPrepare();
-    }
-
-    @Override
-    @SuppressWarnings("deprecation") // Wrappers that were compiled with a release call it.
-    public String readyToDecide() {
-        return lastResourceRefusal().orElse("");
     }
 
     @Override
