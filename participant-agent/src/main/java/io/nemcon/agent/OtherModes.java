@@ -2,7 +2,6 @@ package io.nemcon.agent;
 
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.protocol.Witness;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an agent has to know about a resource that also recovers the branches of other modes than its configured one.
@@ -30,16 +29,6 @@ public interface OtherModes {
     /** Explains why the last scan proves nothing about a branch with this commit marker; empty if it covers it. */
     default String obstacleTo(Witness marker) {
         return "";
-    }
-
-    /**
-     * Not called.
-     *
-     * @deprecated commit counters show lost commits of every mode
-     */
-    @Deprecated
-    default @Nullable Position<ResourceUnreachableException> evidenceOfDecisions() throws ResourceUnreachableException {
-        return null;
     }
 
     /** Closes the connection that the round has opened for another mode, if there is one. */

@@ -130,36 +130,6 @@ public record NodeStatus(
                 null);
     }
 
-    /** @deprecated use the constructor that takes the elections and the machine too */
-    @Deprecated
-    public NodeStatus(
-            String version,
-            Role role,
-            long term,
-            String leader,
-            long appliedIndex,
-            int sessionsAlive,
-            int unfinished,
-            long committed,
-            int incidentsOpen,
-            int ledgerVersion,
-            int ledgerVersionKnown) {
-        this(
-                version,
-                role,
-                term,
-                leader,
-                appliedIndex,
-                sessionsAlive,
-                unfinished,
-                committed,
-                incidentsOpen,
-                ledgerVersion,
-                ledgerVersionKnown,
-                List.of(),
-                null);
-    }
-
     static NodeStatus of(
             String version,
             LogState state,

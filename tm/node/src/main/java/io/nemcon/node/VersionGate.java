@@ -68,7 +68,7 @@ final class VersionGate {
             return inForce;
         }
         Map<String, Integer> heard = others.get();
-        return heard == null ? inForce : known.common(heard);
+        return heard == null ? Math.min(known.newest(), LedgerVersions.OLDEST_PEER) : known.common(heard);
     }
 
     /** The versions that the other members know, by name; 0 for one that is away. Null while that is not known. */

@@ -194,32 +194,47 @@ class LeaderDutiesTest {
 
     @Test
     void ledgerVersionIsRaisedOnceEveryMemberSupportsIt() {
-        versions = new VersionGate(new LedgerVersions(3, command -> 1), () -> others, new RoutineLog(false));
+        versions = new VersionGate(new LedgerVersions(16, command -> 1), () -> others, new RoutineLog(false));
+        apply(new Command.RaiseVersion(14));
         LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
         others = null;
         duties.lead(1);
         long nowNs = Host.real().nanoTime();
         duties.tick(nowNs);
-        others = Map.of("tm2", 3, "observer", 1);
+        others = Map.of("tm2", 16, "observer", 14);
         duties.tick(nowNs);
-        others = Map.of("tm2", 3, "observer", 0);
+        others = Map.of("tm2", 16, "observer", 0);
         duties.tick(nowNs);
         assertThat(taken).containsExactly(new Command.LeaderStarted());
 
-        others = Map.of("tm2", 3, "observer", 2);
+        others = Map.of("tm2", 16, "observer", 15);
         busy = true;
         duties.tick(nowNs);
         busy = false;
         duties.tick(nowNs);
         duties.tick(nowNs);
-        assertThat(ledger.version()).isEqualTo(2);
+        assertThat(ledger.version()).isEqualTo(15);
 
-        others = Map.of("tm2", 3);
+        others = Map.of("tm2", 16);
         duties.tick(nowNs);
         duties.tick(nowNs);
 
         assertThat(taken)
-                .containsExactly(new Command.LeaderStarted(), new Command.RaiseVersion(2), new Command.RaiseVersion(3));
+                .containsExactly(
+                        new Command.LeaderStarted(), new Command.RaiseVersion(15), new Command.RaiseVersion(16));
+    }
+
+    /** As in old data, or in a new group whose first leader has died before it could raise the version. */
+    @Test
+    void versionThatClientsNeedIsPutInForceWhileAMemberIsDown() {
+        versions = new VersionGate(LedgerVersions.OURS, () -> others, new RoutineLog(false));
+        others = Map.of("tm2", LedgerVersions.OURS.newest(), "tm3", 0);
+        LeaderDuties duties = duties(LedgerNodeConfig.forGroup());
+
+        duties.lead(1);
+        duties.tick(Host.real().nanoTime());
+
+        assertThat(ledger.version()).isEqualTo(LedgerVersions.OLDEST_PEER);
     }
 
     /** Its clock may be wrong, and it may lead next. */

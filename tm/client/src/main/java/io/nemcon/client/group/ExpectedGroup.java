@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a client's sessions from being mistaken for those of another group. Session ids are log indexes, so a group
  * that was founded anew at the same addresses gives the same ids to other processes. Thread-safe.
  *
- * <p>Each connection is asked for its node's group id before its first request. Nodes of every release answer that. If
+ * <p>Each connection is asked for its node's group id before its first request. If
  * a node belongs to another group that has a leader, the client's sessions are lost, and it goes on in that group. That
  * is the risk {@link RiskKind#CHANGED_GROUP}. If it is refused, the client sends no more requests to either group,
  * because both may grant the same lock. A group without a leader can grant no lock, so its nodes are only avoided.
@@ -167,18 +167,12 @@ final class ExpectedGroup {
         return mine;
     }
 
-    /** Nodes of an older release tell the id only with their status. */
     private static CompletableFuture<GroupId> ask(NodeConnection node, ReadLevel level, Duration timeout) {
-        return read(node, new Query.Group(), level, timeout)
-                .exceptionallyCompose(
-                        failure -> RemoteRequest.wireFailure(failure).status() == WireStatus.REFUSED
-                                ? read(node, new Query.Status(), level, timeout)
-                                : CompletableFuture.failedFuture(failure));
-    }
-
-    private static CompletableFuture<GroupId> read(
-            NodeConnection node, Query query, ReadLevel level, Duration timeout) {
-        return node.call(LedgerProtocol.SERVICE, LedgerProtocol.READ, ReadCodec.encode(query, level), timeout)
+        return node.call(
+                        LedgerProtocol.SERVICE,
+                        LedgerProtocol.READ,
+                        ReadCodec.encode(new Query.Group(), level),
+                        timeout)
                 .thenApply(ExpectedGroup::groupIn);
     }
 
@@ -186,7 +180,7 @@ final class ExpectedGroup {
         try {
             Answer answer =
                     ReadCodec.decodeAnswer(Reply.fromBytes(reply).body(), 0).answer();
-            return answer instanceof Answer.Status status ? status.group() : ((Answer.Group) answer).group();
+            return ((Answer.Group) answer).group();
         } catch (MalformedBytesException | IllegalArgumentException | ClassCastException bad) {
             throw new WireException(WireStatus.UNAVAILABLE, "its group id cannot be read: " + bad.getMessage(), bad);
         }

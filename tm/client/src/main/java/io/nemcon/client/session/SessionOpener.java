@@ -5,8 +5,11 @@ import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens one session. Each attempt has the same random key, so that a lost answer leaves no second session behind. Then
- * asks for the group's id, which is a part of each gtrid.
+ * waits for the ledger version that this release needs, and asks for the group's id, which is a part of each gtrid.
  */
 final class SessionOpener {
 
@@ -80,36 +83,48 @@ final class SessionOpener {
     }
 
     private void askGroup(SessionId session) {
-        requestStatus().whenComplete((answer, failure) -> {
-            if (answer instanceof Answer.Group group) {
-                ClientSession made = new ClientSession(
-                        session,
-                        group.group(),
-                        group.incarnation(),
-                        secret,
-                        new Lease(config.ttl().toNanos(), beganNanos),
-                        config.transactionsMax());
-                sessions.succession().adopt(made);
-                opened.complete(made);
-            } else {
-                failed(failure);
-            }
-        });
+        requireVersion(session)
+                .thenCompose(inForce -> sessions.group().query(new Query.Group()))
+                .whenComplete((answer, failure) -> {
+                    if (answer instanceof Answer.Group group) {
+                        ClientSession made = new ClientSession(
+                                session,
+                                group.group(),
+                                group.incarnation(),
+                                secret,
+                                new Lease(config.ttl().toNanos(), beganNanos),
+                                config.transactionsMax());
+                        sessions.succession().adopt(made);
+                        opened.complete(made);
+                    } else {
+                        failed(failure);
+                    }
+                });
     }
 
-    /** Nodes of an older release tell the id only with their status, which lists every agent of the group. */
-    private CompletableFuture<Answer> requestStatus() {
+    /**
+     * Fails while {@link LedgerVersions#OLDEST_PEER} is not in force, as in old data that was just opened. Join keys
+     * prove that version, but they are also off as long as the ledger has a living session of an older client.
+     */
+    private CompletableFuture<?> requireVersion(SessionId session) {
         return sessions.group()
-                .query(new Query.Group())
-                .exceptionallyCompose(
-                        failure -> Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED
-                                ? sessions.group().query(new Query.Status()).thenApply(SessionOpener::groupOf)
-                                : CompletableFuture.failedFuture(failure));
+                .query(new Query.JoinKeys())
+                .thenCompose(answer -> ((Answer.JoinKeys) answer).knownToAll()
+                        ? CompletableFuture.completedFuture(null)
+                        : tryVersion(session));
     }
 
-    private static Answer groupOf(Answer answer) {
-        Answer.Status status = (Answer.Status) answer;
-        return new Answer.Group(status.group(), status.incarnation());
+    /** Sends a command that needs the version and changes nothing. The leader's refusal names the nodes in the way. */
+    private CompletableFuture<Result> tryVersion(SessionId session) {
+        RequestHeader header = new RequestHeader(session, RequestHeader.IDEMPOTENT, 0, 0);
+        return sessions.group()
+                .propose(new Command.FromSession(header, SessionCommand.DescribeService.NONE))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new GroupException(
+                        GroupException.Knowledge.NOT_DONE,
+                        "the group has not confirmed ledger version " + LedgerVersions.OLDEST_PEER
+                                + ", which this client needs: "
+                                + Sessions.knowledgeOf(failure).getMessage(),
+                        failure)));
     }
 
     private void failed(@Nullable Throwable failure) {

@@ -12,7 +12,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.DeciderCommand;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.SessionCommand;
 import java.nio.file.Path;
@@ -120,23 +119,5 @@ class DecidedUnderLockTest {
         assertThatThrownBy(() -> commit(orders)).isInstanceOf(RolledBackException.class);
 
         await().untilAsserted(() -> assertThat(group.locks()).isEmpty());
-    }
-
-    @Test
-    void aGroupThatDoesNotKeepLocksDecides() throws Exception {
-        try (LockGroup older = new LockGroup(
-                folder.resolve("older"),
-                new LedgerVersions(LedgerVersions.WITH_AUDIT, LedgerVersions.OURS.neededBy()))) {
-            Nemcon client = older.client("one");
-            LockingTransaction transaction = client.userTransaction();
-            for (int i = 0; i < 3; i++) {
-                FakeBranch orders = new FakeBranch("orders").asLastResource();
-                transaction.begin();
-                transaction.lock("account");
-                client.enlister().enlist(ORDERS, orders);
-                transaction.commit();
-                assertThat(orders.calls()).contains("prepare", "commit").doesNotContain("decide");
-            }
-        }
     }
 }

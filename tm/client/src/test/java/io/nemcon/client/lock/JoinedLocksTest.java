@@ -13,7 +13,6 @@ import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Reason;
@@ -233,16 +232,6 @@ class JoinedLocksTest {
                 }),
                 LockException.Kind.REFUSED,
                 "a thread's lock");
-    }
-
-    @Test
-    void aGroupWithAnOlderLedgerRefusesTheLock() throws Exception {
-        group.close();
-        begin(new LockGroup(
-                folder.resolve("older"),
-                new LedgerVersions(LedgerVersions.WITH_JOINED_LOCKS - 1, LedgerVersions.OURS.neededBy())));
-
-        assertFails(lockIn(service), LockException.Kind.REFUSED, "needs version 10");
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
@@ -174,20 +173,6 @@ class LocalModeLocksTest {
             ask(new DeciderCommand.Settled(ORDERS, List.of(), List.of(gtrid)));
             return next.getNow(false);
         });
-    }
-
-    @Test
-    void aGroupOfAnOlderVersionMakesTheTransactionRollBack() throws Exception {
-        group.close();
-        start(new LockGroup(
-                folder.resolve("older"),
-                new LedgerVersions(LedgerVersions.WITH_ANNOUNCED_LOCKS - 1, LedgerVersions.OURS.neededBy())));
-        lock.lock();
-        FakeBranch orders = local();
-        begin(orders);
-
-        assertThatThrownBy(tx::commit).isInstanceOf(RolledBackException.class).hasMessageContaining("version 12");
-        assertThat(orders.calls()).doesNotContain("decide");
     }
 
     @Test

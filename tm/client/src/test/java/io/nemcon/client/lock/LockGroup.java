@@ -9,7 +9,6 @@ import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.EndReason;
 import io.nemcon.core.protocol.FinishedBranch;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Query;
@@ -38,12 +37,7 @@ final class LockGroup implements AutoCloseable {
     private final List<Nemcon> clients = new ArrayList<>();
 
     LockGroup(Path folder) throws Exception {
-        this(folder, LedgerVersions.OURS);
-    }
-
-    /** One whose nodes know these versions of the ledger. */
-    LockGroup(Path folder, LedgerVersions versions) throws Exception {
-        LedgerNodeConfig config = LedgerNodeConfig.forGroup().withVersions(versions);
+        LedgerNodeConfig config = LedgerNodeConfig.forGroup();
         node = new LedgerNode(Host.real(), config, new LocalLog(LocalLogConfig.of(folder)), cause -> {});
         node.start();
         node.leading().get(20, TimeUnit.SECONDS);

@@ -12,7 +12,6 @@ import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Command;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
@@ -203,19 +202,6 @@ class LockUntilUndoneTest {
         next.get(20, TimeUnit.SECONDS);
         assertThat(rolledBack().reason()).isIn(Reason.LOCK_LOST, Reason.SESSION_ENDED);
         assertThat(orders.calls()).contains("rollback").doesNotContain("prepare");
-    }
-
-    @Test
-    void aGroupThatCanNotKeepTheLockForThatRefusesInWords() throws Exception {
-        group.close();
-        start(new LockGroup(folder.resolve("old"), new LedgerVersions(1, LedgerVersions.OURS.neededBy())));
-        beginUnderALock(orders, new FakeBranch("stock"));
-        assertThat(rolledBack())
-                .hasMessageContaining("undo mode")
-                .hasMessageContaining("Announce needs version 2 of the ledger, and version 1 is in force");
-        assertThat(orders.calls()).contains("rollback").doesNotContain("prepare");
-        beginUnderALock(new FakeBranch("orders"), new FakeBranch("stock"));
-        tx.commit();
     }
 
     @Test

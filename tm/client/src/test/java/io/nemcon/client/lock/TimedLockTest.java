@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.RolledBackException;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class TimedLockTest {
 
@@ -110,30 +105,6 @@ class TimedLockTest {
         one.close();
 
         awaitFree();
-    }
-
-    @Test
-    void aGroupWithAnOlderLedgerGrantsItWithOneWarning(@TempDir Path elsewhere) throws Exception {
-        LedgerVersions older =
-                new LedgerVersions(LedgerVersions.WITH_MINIMUM_TIMES - 1, LedgerVersions.OURS.neededBy());
-        Logger logger = (Logger) LoggerFactory.getLogger(Claiming.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        try (LockGroup old = new LockGroup(elsewhere, older)) {
-            Nemcon client = old.client("one");
-
-            assertThat(client.locks().tryLockFor("job", LONG, LONG).isValid(Duration.ZERO))
-                    .isTrue();
-            assertThat(client.locks().tryLockFor("report", LONG, LONG)).isNotNull();
-            client.close();
-
-            assertThat(old.locks()).isEmpty();
-        } finally {
-            logger.detachAppender(log);
-        }
-        assertThat(log.list).singleElement().satisfies(warning -> assertThat(warning.getFormattedMessage())
-                .contains("lock job", "upgrade the nodes"));
     }
 
     @Test

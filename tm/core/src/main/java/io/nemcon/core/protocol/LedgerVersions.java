@@ -143,6 +143,12 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version fencing tokens follow the time, so that they also rise from one ledger to the next. */
     public static final int WITH_TOKENS_FROM_TIME = 15;
 
+    /**
+     * The version of the oldest release that this one works with. A node that knows less is refused, so a group can
+     * use this version without having heard from every member. Clients and agents need it.
+     */
+    public static final int OLDEST_PEER = 14;
+
     /** The versions that this software knows. */
     public static final LedgerVersions OURS = new LedgerVersions(WITH_TOKENS_FROM_TIME, LedgerVersions::broughtBy);
 
@@ -216,12 +222,15 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     }
 
     /**
-     * Returns the latest version that this node and all others know.
+     * Returns the latest version that this node and all others know. A member that is not heard yet knows at least
+     * {@link #OLDEST_PEER}, or it will be refused.
      *
      * @param others the latest version that each other member knows; 0 where that is not heard yet
      */
     public int common(Map<String, Integer> others) {
-        return others.values().stream().reduce(newest, Math::min);
+        return others.values().stream()
+                .map(known -> Math.max(known, OLDEST_PEER))
+                .reduce(newest, Math::min);
     }
 
     /**
@@ -244,23 +253,21 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
                 + (behind.isEmpty() ? "ask again in a moment" : behind);
     }
 
+    /**
+     * Returns the sentence with which a peer below {@link #OLDEST_PEER} is refused.
+     *
+     * @param peer such as {@code node tm2:7650}
+     */
+    public static String refusalOfOlder(String peer) {
+        return peer + " runs a build of Nemcon older than dbe6365, which this one does not work with: stop all nodes,"
+                + " agents and applications, upgrade them, and start them again on their data";
+    }
+
     /** Returns why this software can't take part in a group with that version in force; empty if it can. */
     public String refusalOf(int inForce) {
         return inForce <= newest
                 ? ""
                 : "the group's ledger has version " + inForce + ", and this node knows only " + newest
                         + ": start it with the software that the other nodes have";
-    }
-
-    /** @deprecated use {@link #refusalOf(Command, int, Map)} */
-    @Deprecated
-    public String against(Command command, int inForce, Map<String, Integer> others) {
-        return refusalOf(command, inForce, others);
-    }
-
-    /** @deprecated use {@link #refusalOf(int)} */
-    @Deprecated
-    public String against(int inForce) {
-        return refusalOf(inForce);
     }
 }

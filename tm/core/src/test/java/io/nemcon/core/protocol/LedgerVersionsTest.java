@@ -20,15 +20,18 @@ class LedgerVersionsTest {
             new RequestHeader(new SessionId(1), 0, 1, 1), new LockCommand.AskBack(new LockName("cash")));
 
     private static final LedgerVersions THREE = new LedgerVersions(3, command -> command == ASK_BACK ? 3 : 1);
+    private static final LedgerVersions LATER = new LedgerVersions(17, command -> 1);
 
     @Test
     void aGroupGoesAsFarAsTheOneThatKnowsLeast() {
-        assertThat(THREE.common(Map.of())).isEqualTo(3);
-        assertThat(THREE.common(Map.of("tm2", 5, "tm3", 4))).isEqualTo(3);
-        assertThat(THREE.common(Map.of("tm2", 2, "observer", 1))).isEqualTo(1);
-        assertThat(THREE.common(Map.of("tm2", 3, "observer", 0)))
-                .as("with one that was not heard")
-                .isZero();
+        assertThat(LATER.common(Map.of())).isEqualTo(17);
+        assertThat(LATER.common(Map.of("tm2", 19, "tm3", 18))).isEqualTo(17);
+        assertThat(LATER.common(Map.of("tm2", 16, "observer", 15))).isEqualTo(15);
+    }
+
+    @Test
+    void aMemberThatWasNotHeardCountsAsTheOldestThatIsAccepted() {
+        assertThat(LATER.common(Map.of("tm2", 17, "observer", 0))).isEqualTo(LedgerVersions.OLDEST_PEER);
     }
 
     @Test

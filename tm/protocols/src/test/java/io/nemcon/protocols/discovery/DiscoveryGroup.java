@@ -6,7 +6,6 @@ import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Instance;
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryCommand;
@@ -15,7 +14,6 @@ import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.GroupChannel;
-import io.nemcon.node.host.Host;
 import io.nemcon.protocols.InProcessGroup;
 import io.nemcon.protocols.http.Json;
 import io.nemcon.server.TmServer;
@@ -41,7 +39,6 @@ final class DiscoveryGroup extends InProcessGroup<DiscoveryGroup.Member> {
         final int eurekaPort = freePort();
         final int consulPort = freePort();
         boolean hasPorts = true;
-        LedgerVersions versions;
         DiscoveryPorts ports;
 
         private Member() {
@@ -58,9 +55,7 @@ final class DiscoveryGroup extends InProcessGroup<DiscoveryGroup.Member> {
         @Override
         protected TmServer create(NodeConfig config) throws Exception {
             ports = new DiscoveryPorts(config);
-            return versions == null
-                    ? new TmServer(config, "test", NodeMetrics.NONE, List.of(ports.wireService()))
-                    : new TmServer(Host.real(), config, "older", versions);
+            return new TmServer(config, "test", NodeMetrics.NONE, List.of(ports.wireService()));
         }
 
         @Override

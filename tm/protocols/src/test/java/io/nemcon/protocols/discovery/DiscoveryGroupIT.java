@@ -4,10 +4,8 @@ import static io.nemcon.protocols.InProcessGroup.soon;
 import static io.nemcon.protocols.discovery.DiscoveryGroup.eurekaInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.log.Role;
 import io.nemcon.protocols.discovery.DiscoveryGroup.Member;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -81,39 +79,6 @@ class DiscoveryGroupIT {
                     follower.eureka("POST", "/apps/STOCK", shortLease).statusCode() == 204);
             soon().until(() -> follower.eureka("GET", "/apps/STOCK", "").statusCode() == 404);
         }
-    }
-
-    @Test
-    void writesAreRefusedUntilEveryNodeIsUpgraded() throws Exception {
-        try (DiscoveryGroup group = new DiscoveryGroup(folder, 3)) {
-            for (Member member : group.members()) {
-                member.hasPorts = false;
-                member.versions =
-                        new LedgerVersions(LedgerVersions.WITH_FOREIGN_INSTANCES, LedgerVersions.OURS.neededBy());
-            }
-            group.start();
-            soon().until(() -> group.members().stream()
-                    .allMatch(member ->
-                            member.node().ledgerNode().ledgerVersion() == LedgerVersions.WITH_FOREIGN_INSTANCES));
-            upgrade(group.member(1));
-            upgrade(group.member(2));
-            Member newer = group.member(1);
-
-            HttpResponse<String> refused = newer.consul("PUT", "/agent/service/register", WITH_TTL);
-            assertThat(refused.statusCode() + " " + refused.body()).startsWith("503 this port needs ledger version 10");
-
-            upgrade(group.member(0));
-            soon().until(() ->
-                    newer.consul("PUT", "/agent/service/register", WITH_TTL).statusCode() == 200);
-        }
-    }
-
-    private static void upgrade(Member member) throws Exception {
-        member.stop();
-        member.versions = null;
-        member.hasPorts = true;
-        member.start();
-        DiscoveryGroup.awaitReady(member);
     }
 
     @Test

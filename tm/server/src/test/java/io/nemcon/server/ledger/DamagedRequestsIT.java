@@ -141,7 +141,8 @@ class DamagedRequestsIT {
         private final WireConnection line;
 
         Node(boolean ofGroup, WireEndpoint self, Path data) throws Exception {
-            RaftTransport transport = new RaftTransport(Host.real(), new WirePeerLinks(client), LedgerVersions.FIRST);
+            RaftTransport transport =
+                    new RaftTransport(Host.real(), new WirePeerLinks(client), LedgerVersions.OURS.newest());
             ReplicatedLog log = ofGroup
                     ? new RaftLog(
                             Host.real(), RaftLogConfig.of("test", self, List.of(self), List.of(), data), transport)

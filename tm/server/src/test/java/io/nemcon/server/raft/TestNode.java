@@ -41,7 +41,8 @@ final class TestNode {
     }
 
     void start() throws LogException {
-        RaftTransport transport = new RaftTransport(Host.real(), network.linksOf(config.self()), LedgerVersions.FIRST);
+        RaftTransport transport =
+                new RaftTransport(Host.real(), network.linksOf(config.self()), LedgerVersions.OURS.newest());
         network.listen(config.self(), transport.service());
         recorder = new EntryRecorder();
         RaftLog starting = new RaftLog(Host.real(), config, transport, storages, checkInterval);

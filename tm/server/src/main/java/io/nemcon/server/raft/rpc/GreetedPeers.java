@@ -2,6 +2,7 @@ package io.nemcon.server.raft.rpc;
 
 import com.google.protobuf.Message;
 import io.nemcon.core.id.GroupId;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.server.peer.PeerReport;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,6 +48,7 @@ final class GreetedPeers {
     private final ScheduledExecutorService greeter;
     private final Map<WireEndpoint, Line> lines = new ConcurrentHashMap<>();
     private final List<Consumer<WireEndpoint>> readyListeners = new CopyOnWriteArrayList<>();
+    private final Set<String> older = ConcurrentHashMap.newKeySet();
 
     /** Uses the greeter, one thread that may block on the book of lives. The caller closes it. */
     GreetedPeers(
@@ -109,6 +112,11 @@ final class GreetedPeers {
     int ledgerVersion(WireEndpoint peer) {
         Line line = lines.get(peer);
         return line != null && isReady(peer) ? line.ledgerVersion : 0;
+    }
+
+    /** Whether the peer's last answer to a greeting has shown that its release is too old for this node. */
+    boolean isOlder(String address) {
+        return older.contains(address);
     }
 
     /** Adds a listener that is called, on the greeter's thread, with each peer that becomes ready from now on. */
@@ -213,6 +221,11 @@ final class GreetedPeers {
 
         private void meet(int time, Greeting.Answer said) {
             identity.peerAnswered(peer, said.founding());
+            if (said.ledgerVersion() < LedgerVersions.OLDEST_PEER) {
+                refuseOlder(time);
+                return;
+            }
+            older.remove(peer.toString());
             long ours = identity.groupId();
             if (ours != 0 && said.groupId() != 0 && ours != said.groupId()) {
                 refuse(
@@ -245,6 +258,13 @@ final class GreetedPeers {
             if (!wasReady) {
                 readyListeners.forEach(listener -> listener.accept(peer));
             }
+        }
+
+        private void refuseOlder(int time) {
+            if (older.add(peer.toString())) {
+                LOG.error(LedgerVersions.refusalOfOlder("node " + peer));
+            }
+            later(AGAIN_IF_REFUSED, () -> greet(time));
         }
 
         private void refuse(int time, PeerReport.Kind kind, String why) {

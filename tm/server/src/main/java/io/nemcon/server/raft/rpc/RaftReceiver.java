@@ -2,6 +2,7 @@ package io.nemcon.server.raft.rpc;
 
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
@@ -9,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireStatus;
@@ -32,6 +34,7 @@ final class RaftReceiver {
     private final long incarnation;
     private final int ledgerVersion;
     private final GroupIdentity identity;
+    private final GreetedPeers peers;
     private final Executor executor;
     private final LeaderWatch watch;
     private final LeaderConnection leader = new LeaderConnection();
@@ -43,12 +46,14 @@ final class RaftReceiver {
             long incarnation,
             int ledgerVersion,
             GroupIdentity identity,
+            GreetedPeers peers,
             LeaderWatch watch,
             Executor executor) {
         this.group = group;
         this.incarnation = incarnation;
         this.ledgerVersion = ledgerVersion;
         this.identity = identity;
+        this.peers = peers;
         this.watch = watch;
         this.executor = executor;
         this.processors = Map.of(
@@ -86,7 +91,10 @@ final class RaftReceiver {
     }
 
     private void take(RaftMethod method, WireCall call, Message request) {
-        if (request instanceof AppendEntriesRequest append) {
+        String sender = senderOf(request);
+        if (peers.isOlder(sender)) {
+            call.fail(WireStatus.REFUSED, LedgerVersions.refusalOfOlder("node " + sender), "");
+        } else if (request instanceof AppendEntriesRequest append) {
             leader.heard(call.peer(), append.getTerm());
             process(method, call, request);
         } else if (method == RaftMethod.REQUEST_VOTE) {
@@ -94,6 +102,14 @@ final class RaftReceiver {
         } else {
             later(call, () -> process(method, call, request));
         }
+    }
+
+    /** Returns the address of a node that leads or wants to; empty for other requests. */
+    private static String senderOf(Message request) {
+        if (request instanceof AppendEntriesRequest append) {
+            return append.getServerId();
+        }
+        return request instanceof RequestVoteRequest vote ? vote.getServerId() : "";
     }
 
     private void vote(WireCall call, Message request) {

@@ -72,12 +72,9 @@ public final class RaftTransport implements AutoCloseable {
                 new LinkedBlockingQueue<>(REQUESTS_WAITING_MAX),
                 new DaemonThreads("nemcon-raft-request"));
         requests.allowCoreThreadTimeOut(true);
-        started = new Started(
-                new GreetedPeers(group, links, incarnations, identity, greeter),
-                new AppendPace(greeter, host::nanoTime),
-                greeter,
-                requests);
-        service.receiver = new RaftReceiver(group, incarnation, ledgerVersion, identity, watch, requests);
+        GreetedPeers peers = new GreetedPeers(group, links, incarnations, identity, greeter);
+        started = new Started(peers, new AppendPace(greeter, host::nanoTime), greeter, requests);
+        service.receiver = new RaftReceiver(group, incarnation, ledgerVersion, identity, peers, watch, requests);
     }
 
     /** Connects to those of these peers to which there is no connection. */

@@ -1,6 +1,5 @@
 package io.nemcon.zookeeperclients;
 
-import static io.nemcon.zookeeperclients.Groups.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.client.Nemcon;
@@ -15,37 +14,24 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two rolling upgrades while transactions go on: one that brings the tree, and one while the tree is in use. */
+/** A rolling restart, as in an upgrade, while transactions go on and the tree is in use. */
 @Tag("release")
 class TreeUpgradeIT {
 
     @Test
-    void theTreeOpensWithTheLastUpgradedNodeAndItsSessionsOutliveTheNextUpgrade(@TempDir Path folder) throws Exception {
-        try (TmGroup group = TmGroup.start(folder, Groups.THREE_NODES.withMain(NodeWithoutTree.class));
+    void sessionsOfTheTreeOutliveARollingUpgrade(@TempDir Path folder) throws Exception {
+        try (TmGroup group = TmGroup.start(folder, Groups.THREE_NODES);
                 Nemcon nemcon = Nemcon.open(NemconConfig.group(group.endpoints()));
                 Workers transactions = new Workers();
                 Recipes recipes = new Recipes(group)) {
             transactions.repeat(() -> commitUnderLock(nemcon));
             List<TmNodeProcess> nodes = group.nodes();
-            TmNodeProcess first = nodes.get(0);
-
-            try (CuratorFramework early = Groups.startClient(first.zooKeeperEndpoint())) {
-                for (TmNodeProcess node : nodes.subList(0, 2)) {
-                    upgrade(node);
-                    transactions.awaitProgress();
-                }
-                eventually().untilAsserted(() -> assertThat(first.process().tail())
-                        .containsPattern("ZooKeeper.*version 8.*version 7"));
-                assertThat(early.getZookeeperClient().getZooKeeper().getSessionId())
-                        .isZero();
-
-                upgrade(nodes.get(2));
-                early.create().idempotent().forPath("/early");
+            for (TmNodeProcess node : nodes) {
+                Groups.awaitServing(node);
             }
 
             recipes.start();

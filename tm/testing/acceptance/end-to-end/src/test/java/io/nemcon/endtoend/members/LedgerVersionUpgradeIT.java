@@ -55,7 +55,7 @@ class LedgerVersionUpgradeIT extends EndToEnd {
             assertThat(shell.said().lines())
                     .as(shell.said())
                     .anyMatch(
-                            row -> row.contains(node.address()) && row.contains(" yes ") && row.contains("release 2"));
+                            row -> row.contains(node.address()) && row.contains(" yes ") && row.contains("release 15"));
         });
     }
 
@@ -71,13 +71,13 @@ class LedgerVersionUpgradeIT extends EndToEnd {
                 awaitUpgraded(node);
             }
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shop.lock())
-                    .contains("node " + observer.address() + " knows only 1: upgrade it"));
-            awaitSaid("Ledger version in force (supported by all nodes): 1", "member", "list");
-            awaitSaid("1, supports 2", "status");
+                    .contains("node " + observer.address() + " knows only 14: upgrade it"));
+            awaitSaid("Ledger version in force (supported by all nodes): 14", "member", "list");
+            awaitSaid("14, supports 15", "status");
 
             replace(observer, VersionedNode.WITH_LOCKS);
 
-            awaitSaid("Ledger version in force (supported by all nodes): 2", "member", "list");
+            awaitSaid("Ledger version in force (supported by all nodes): 15", "member", "list");
             assertThat(shop.lock()).isEqualTo("granted");
             refusesToGoBack(founders.get(2));
             refusesToJoin(group.startJoiningNode());
@@ -91,12 +91,12 @@ class LedgerVersionUpgradeIT extends EndToEnd {
         ChildProcess old = node.process();
         assertThat(old.awaitEnd(TIMEOUT)).as(old.obituary()).isTrue();
         assertThat(old.tail())
-                .contains("the group's ledger has version 2, and this node knows only 1: start it with the software");
+                .contains("the group's ledger has version 15, and this node knows only 14: start it with the software");
     }
 
     private void refusesToJoin(TmNodeProcess node) throws Exception {
         awaitSaid(
-                node.address() + " supports only ledger version 1, but the group uses version 2",
+                node.address() + " supports only ledger version 14, but the group uses version 15",
                 "member",
                 "add",
                 node.address());

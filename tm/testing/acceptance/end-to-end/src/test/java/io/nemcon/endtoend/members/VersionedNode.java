@@ -19,14 +19,14 @@ import java.util.concurrent.ExecutionException;
  */
 public final class VersionedNode {
 
-    static final int WITHOUT_LOCKS = 1;
-    static final int WITH_LOCKS = 2;
+    static final int WITHOUT_LOCKS = LedgerVersions.OLDEST_PEER;
+    static final int WITH_LOCKS = WITHOUT_LOCKS + 1;
 
     private static final String VERSION = "test.ledgerVersion";
 
     private VersionedNode() {}
 
-    /** Returns the launch of three such nodes. Versions 1 and 2 differ only in locks; later ones are the real ones. */
+    /** Returns the launch of three such nodes. The two versions differ only in which one allows locks. */
     static GroupLaunch launch(int version) {
         return GroupLaunch.of(3)
                 .withMain(VersionedNode.class)
@@ -36,9 +36,8 @@ public final class VersionedNode {
     /** @param arguments the last one is the node's properties file */
     public static void main(String[] arguments) throws Exception {
         int version = Integer.getInteger(VERSION);
-        LedgerVersions versions = version <= WITH_LOCKS
-                ? new LedgerVersions(version, command -> isOfLocks(command) ? WITH_LOCKS : WITHOUT_LOCKS)
-                : new LedgerVersions(version, LedgerVersions.OURS.neededBy());
+        LedgerVersions versions =
+                new LedgerVersions(version, command -> isOfLocks(command) ? WITH_LOCKS : WITHOUT_LOCKS);
         NodeConfig config = NodeConfig.read(Path.of(arguments[arguments.length - 1]), Map.of(), List.of());
         try (TmServer server = new TmServer(Host.real(), config, "release " + version, versions)) {
             server.start();
