@@ -29,7 +29,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -251,11 +250,6 @@ public class NemconAutoConfiguration {
         JtaTransactionManager manager = new SpringTransactionManager(nemcon, beans);
         BootTypes.customize(manager, beans);
         return manager;
-    }
-
-    /** Creates a transaction manager like that of the bean, without the application's customizers and translators. */
-    public JtaTransactionManager transactionManager(Nemcon nemcon) {
-        return new SpringTransactionManager(nemcon, new StaticListableBeanFactory());
     }
 
     @Bean(destroyMethod = "")

@@ -15,7 +15,7 @@ import io.nemcon.boot.comparison.Comparison.Run;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -278,7 +279,7 @@ class PersistenceUnitsIT {
         @Bean
         @Primary
         JtaTransactionManager transactionManager(Nemcon nemcon) {
-            return new NemconAutoConfiguration().transactionManager(nemcon);
+            return new SpringTransactionManager(nemcon, new StaticListableBeanFactory());
         }
 
         @Bean
