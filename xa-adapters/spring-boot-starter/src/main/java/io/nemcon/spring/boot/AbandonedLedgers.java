@@ -60,10 +60,12 @@ final class AbandonedLedgers implements SmartLifecycle {
     /** Each start has a flag of its own, because the previous thread may still be running. */
     private volatile AtomicBoolean stopping = new AtomicBoolean();
 
-    AbandonedLedgers(LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
+    /** @param folder the value of {@code nemcon.folder}, if it is set */
+    AbandonedLedgers(
+            LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, boolean hasGroup, @Nullable Path folder) {
         this.nemcon = nemcon;
-        this.hasGroup = properties.getGroup() != null;
-        this.namedFolder = hasGroup ? properties.getFolder() : null;
+        this.hasGroup = hasGroup;
+        this.namedFolder = hasGroup ? folder : null;
         this.folders = folders;
         this.recoverables = recoverables;
     }

@@ -46,9 +46,13 @@ final class BootMigrations implements BeanPostProcessor, Ordered {
         this.beans = beans;
     }
 
-    /** Whether this is the database that Spring Boot migrates, and that is still to come. */
-    boolean willMigrate(String resource, String prefix) {
-        boolean primary = prefix.equals(OnlyDatabase.PREFIX)
+    /**
+     * Whether this is the database that Spring Boot migrates, and that is still to come.
+     *
+     * @param isSpringDatasource whether {@code spring.datasource} configures the database
+     */
+    boolean willMigrate(String resource, boolean isSpringDatasource) {
+        boolean primary = isSpringDatasource
                 || (beans.containsBeanDefinition(resource)
                         && beans.getBeanDefinition(resource).isPrimary());
         return primary && isAnyPending();

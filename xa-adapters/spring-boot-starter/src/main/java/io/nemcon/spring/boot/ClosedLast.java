@@ -15,6 +15,9 @@ import org.springframework.beans.factory.DisposableBean;
  */
 public final class ClosedLast implements DisposableBean {
 
+    /** The name of its bean. */
+    public static final String BEAN = "nemconClosedLast";
+
     private static final Logger LOG = LoggerFactory.getLogger(ClosedLast.class);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();

@@ -36,6 +36,9 @@ import org.springframework.util.StringUtils;
 /** Opens databases by their properties, and migrates their tables. */
 final class ConfiguredDatabases {
 
+    /** The name of its bean. */
+    static final String BEAN = "nemconDatabases";
+
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredDatabases.class);
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
@@ -91,7 +94,7 @@ final class ConfiguredDatabases {
                     resource, prefix, new IllegalArgumentException("undo-tables needs " + prefix + ".mode=undo"));
         }
         NemconDataSource database = create(resource, prefix, wanted, pool -> configure(pool, prefix, wanted));
-        migrations.run(resource, wanted, database, () -> {});
+        migrate(resource, wanted, database, () -> {});
         return database;
     }
 
@@ -101,10 +104,11 @@ final class ConfiguredDatabases {
      * migrations need the data source, so the tables are added to the undo log when those have run.
      */
     private NemconDataSource migrateAndOpen(String resource, String prefix, DatabaseProperties wanted) {
-        boolean bootMigrates = !wanted.getUndoTables().isEmpty() && bootMigrations.willMigrate(resource, prefix);
+        boolean bootMigrates = !wanted.getUndoTables().isEmpty()
+                && bootMigrations.willMigrate(resource, prefix.equals(OnlyDatabase.PREFIX));
         try (HikariDataSource plain = migrationPool(resource, prefix, wanted)) {
             GuardedTables tables = new GuardedTables(plain, wanted.getUndoTables());
-            migrations.run(resource, wanted, plain, tables::makeWay);
+            migrate(resource, wanted, plain, tables::makeWay);
             if (bootMigrates) {
                 installBase(tables);
                 bootMigrations.guard(
@@ -116,6 +120,10 @@ final class ConfiguredDatabases {
         } catch (SQLException refused) {
             throw new DatabaseRefusedException(resource, prefix, refused);
         }
+    }
+
+    private void migrate(String resource, DatabaseProperties wanted, DataSource database, Runnable beforeChange) {
+        migrations.run(resource, wanted.getFlyway(), wanted.getLiquibase().getChangeLog(), database, beforeChange);
     }
 
     private static void installBase(GuardedTables tables) throws SQLException {

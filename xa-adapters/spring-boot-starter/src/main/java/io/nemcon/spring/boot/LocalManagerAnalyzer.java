@@ -27,7 +27,7 @@ final class LocalManagerAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefin
         Class<?> type = missing.getBeanType();
         if (type == null
                 || !ResourceTransactionManager.class.isAssignableFrom(type)
-                || !beans.containsBean(NemconAutoConfiguration.CLOSED_LAST)) {
+                || !beans.containsBean(ClosedLast.BEAN)) {
             return null;
         }
         return new FailureAnalysis(

@@ -12,6 +12,7 @@ import liquibase.database.Database;
 import liquibase.exception.LiquibaseException;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 
@@ -27,14 +28,22 @@ final class Migrations {
         this.files = files;
     }
 
-    /** @param beforeChange is called, once or more, before a migration changes anything */
-    void run(String resource, DatabaseProperties wanted, DataSource database, Runnable beforeChange) {
+    /**
+     * Runs Flyway if it has settings, and Liquibase if it has a change log.
+     *
+     * @param beforeChange is called, once or more, before a migration changes anything
+     */
+    void run(
+            String resource,
+            Map<String, String> flyway,
+            @Nullable String changeLog,
+            DataSource database,
+            Runnable beforeChange) {
         ClassLoader loader = files.getClassLoader();
-        if (!wanted.getFlyway().isEmpty()) {
+        if (!flyway.isEmpty()) {
             require(resource, "flyway", "org.flywaydb.core.Flyway", loader);
-            WithFlyway.run(wanted.getFlyway(), database, loader, beforeChange);
+            WithFlyway.run(flyway, database, loader, beforeChange);
         }
-        String changeLog = wanted.getLiquibase().getChangeLog();
         if (changeLog != null) {
             require(resource, "liquibase", "liquibase.integration.spring.SpringLiquibase", loader);
             WithLiquibase.run(changeLog, database, files, beforeChange);

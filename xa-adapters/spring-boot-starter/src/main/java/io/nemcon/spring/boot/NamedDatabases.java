@@ -37,6 +37,9 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
 
     static final String PREFIX = "nemcon.datasource";
 
+    /** The name of the client's bean, on which each of these databases depends. */
+    static final String CLIENT_BEAN = "nemcon";
+
     /** Keys, in Spring Boot's uniform notation, that may also be about a data source of the application's own. */
     private static final Set<String> OF_OWN_DATA_SOURCES = Set.of(
             "enlist",
@@ -92,11 +95,11 @@ final class NamedDatabases implements ImportBeanDefinitionRegistrar {
             // a factory method, because Spring AOT can't generate code for a supplier
             BeanDefinitionBuilder definition = BeanDefinitionBuilder.rootBeanDefinition(
                             enlisted ? NemconDataSource.class : HikariDataSource.class)
-                    .setFactoryMethodOnBean(enlisted ? "open" : "openOutside", NemconAutoConfiguration.DATABASES)
+                    .setFactoryMethodOnBean(enlisted ? "open" : "openOutside", ConfiguredDatabases.BEAN)
                     .addConstructorArgValue(name)
                     .addConstructorArgValue(prefixOf(name))
                     .setPrimary(name.equals(primary))
-                    .addDependsOn(NemconAutoConfiguration.CLIENT)
+                    .addDependsOn(CLIENT_BEAN)
                     .addDependsOn(UnusedConnectionDetails.BEAN)
                     .setDestroyMethodName(""); // ClosedLast does it
             registry.registerBeanDefinition(name, definition.getBeanDefinition());

@@ -1,11 +1,13 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -14,7 +16,8 @@ import org.springframework.beans.factory.DisposableBean;
  * Has the default ledger folder deleted at shutdown if all resources that it has ever known were databases in memory,
  * so that nothing can be left to recover. Spring destroys this bean before the client.
  */
-record NeedlessLedger(Nemcon nemcon, ConfiguredDatabases databases, LedgerFolders folders) implements DisposableBean {
+record NeedlessLedger(Nemcon nemcon, Predicate<ResourceName> isInMemory, LedgerFolders folders)
+        implements DisposableBean {
 
     private static final Logger LOG = LoggerFactory.getLogger(NeedlessLedger.class);
 
@@ -32,7 +35,7 @@ record NeedlessLedger(Nemcon nemcon, ConfiguredDatabases databases, LedgerFolder
                     .get(ANSWER_SECONDS, TimeUnit.SECONDS);
             if (!known.more()
                     && !known.resources().isEmpty()
-                    && known.resources().stream().allMatch(row -> databases.isInMemory(row.resource()))) {
+                    && known.resources().stream().allMatch(row -> isInMemory.test(row.resource()))) {
                 folders.deleteAtShutdown();
             }
         } catch (ExecutionException | TimeoutException unanswered) {

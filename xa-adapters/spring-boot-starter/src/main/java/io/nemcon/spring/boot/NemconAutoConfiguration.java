@@ -67,16 +67,9 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 @Import({ShardedDatabase.class, OnlyDatabase.class, NamedDatabases.class})
 public class NemconAutoConfiguration {
 
-    /** Name of the client's bean. */
-    static final String CLIENT = "nemcon";
-
-    static final String DATABASES = "nemconDatabases";
-
-    static final String CLOSED_LAST = "nemconClosedLast";
-
     private static final Logger LOG = LoggerFactory.getLogger(NemconAutoConfiguration.class);
 
-    @Bean(name = CLOSED_LAST)
+    @Bean(name = ClosedLast.BEAN)
     static ClosedLast nemconClosedLast() {
         return new ClosedLast();
     }
@@ -100,13 +93,14 @@ public class NemconAutoConfiguration {
     @Bean
     AbandonedLedgers nemconAbandonedLedgers(
             LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
-        AbandonedLedgers ledgers = new AbandonedLedgers(folders, recoverables, nemcon, properties);
+        AbandonedLedgers ledgers = new AbandonedLedgers(
+                folders, recoverables, nemcon, properties.getGroup() != null, properties.getFolder());
         recoverables.onAdded(ledgers::recoverAtStartup);
         return ledgers;
     }
 
     /** @param closedLast is closed after the client, because the client depends on it */
-    @Bean(name = CLIENT)
+    @Bean(name = NamedDatabases.CLIENT_BEAN)
     @ConditionalOnMissingBean
     public Nemcon nemcon(
             NemconProperties properties,
@@ -158,10 +152,10 @@ public class NemconAutoConfiguration {
 
     @Bean
     NeedlessLedger nemconNeedlessLedger(Nemcon nemcon, ConfiguredDatabases databases, LedgerFolders folders) {
-        return new NeedlessLedger(nemcon, databases, folders);
+        return new NeedlessLedger(nemcon, databases::isInMemory, folders);
     }
 
-    @Bean(name = DATABASES)
+    @Bean(name = ConfiguredDatabases.BEAN)
     @DependsOn({"nemconConfigurationRisks", "nemconAbandonedLedgers"})
     ConfiguredDatabases nemconDatabases(
             Nemcon nemcon,
@@ -248,7 +242,7 @@ public class NemconAutoConfiguration {
             LOG.warn("{} have no effect: Nemcon manages transactions, and is configured by nemcon.*", ignored);
         }
         JtaTransactionManager manager = new SpringTransactionManager(nemcon, beans);
-        BootTypes.customize(manager, beans);
+        ManagerCustomizers.customize(manager, beans);
         return manager;
     }
 

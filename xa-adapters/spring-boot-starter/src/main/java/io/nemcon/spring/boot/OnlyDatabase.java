@@ -41,7 +41,7 @@ class OnlyDatabase {
     static final String PREFIX = "spring.datasource";
 
     /** The name of its bean, as in Spring Boot. */
-    static final String BEAN = "dataSource";
+    static final String BEAN = ResourceNames.ONLY_DATA_SOURCE;
 
     private static final Logger LOG = LoggerFactory.getLogger(OnlyDatabase.class);
 
@@ -85,7 +85,7 @@ class OnlyDatabase {
                 .distinct()
                 .toList();
         for (ConfigurationPropertyName name : ignored) {
-            if (isOfChosenPool(name, environment) && UnknownProperties.isVitalPoolSetting(name.subName(3))) {
+            if (isOfChosenPool(name, environment) && PropertyNames.isVitalPoolSetting(name.subName(3))) {
                 RiskRegistry.of(nemcon.risks())
                         .check(
                                 RiskKind.UNKNOWN_PROPERTY,

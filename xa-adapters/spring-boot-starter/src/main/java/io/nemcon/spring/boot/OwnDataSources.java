@@ -81,7 +81,7 @@ final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityO
         DataSource enlisted = enlister().enlist(source, name);
         if (enlisted != source) {
             // its pool is closed after the client, so that open transactions can end
-            beans.registerDependentBean(name, NemconAutoConfiguration.CLOSED_LAST);
+            beans.registerDependentBean(name, ClosedLast.BEAN);
         }
         return enlisted;
     }

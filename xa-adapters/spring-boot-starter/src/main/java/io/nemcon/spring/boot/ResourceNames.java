@@ -9,6 +9,9 @@ import org.springframework.core.env.Environment;
  */
 public final class ResourceNames {
 
+    /** The name of the bean of an application's only database, as in Spring Boot. */
+    public static final String ONLY_DATA_SOURCE = "dataSource";
+
     private static final String SPRING_NAME = "spring.datasource.name";
 
     private static final String NOT_IN_NAMES = "[^A-Za-z0-9._-]";
@@ -30,7 +33,7 @@ public final class ResourceNames {
 
     /** Returns the name of the database behind a DataSource bean of the application's own. */
     String ofDataSource(String bean) {
-        if (bean.equals(OnlyDatabase.BEAN)) {
+        if (bean.equals(ONLY_DATA_SOURCE)) {
             return database();
         }
         String plain = bean.replaceAll(NOT_IN_NAMES, "-");

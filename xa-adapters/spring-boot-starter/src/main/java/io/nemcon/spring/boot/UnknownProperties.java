@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -55,9 +54,6 @@ final class UnknownProperties {
     /** The variables that Kubernetes and Docker set for a service whose name begins with "nemcon". */
     private static final Pattern SERVICE_LINK =
             Pattern.compile(".*\\.(port([.\\[]\\d+.*)?|service\\.(host|port(\\..*)?))");
-
-    /** The settings of a pool that decide where a statement goes, what it sees, and who can read it. */
-    private static final Pattern VITAL_POOL_SETTING = Pattern.compile("schema|catalog|isolation|initsql|ssl|tls");
 
     /** @param isMistake whether it was surely meant to take effect, and is not only logged */
     record Unknown(String property, String message, boolean isMistake) {}
@@ -142,12 +138,7 @@ final class UnknownProperties {
         return Optional.of(new Unknown(
                 given.toString(),
                 "the property " + given + " is unknown and has no effect; the nearest known one is " + nearest,
-                isNearMiss || ofDatabase && isVitalPoolSetting(given.subName(levelOfKeys))));
-    }
-
-    /** Whether the data or its secrecy depends on the setting of a pool that has this key. */
-    static boolean isVitalPoolSetting(ConfigurationPropertyName key) {
-        return VITAL_POOL_SETTING.matcher(letters(key)).find();
+                isNearMiss || ofDatabase && PropertyNames.isVitalPoolSetting(given.subName(levelOfKeys))));
     }
 
     private static boolean isMisspelling(ConfigurationPropertyName given, ConfigurationPropertyName known) {
@@ -207,8 +198,8 @@ final class UnknownProperties {
 
     /** Counts the letters and digits that are missing, extra, wrong, or swapped with their neighbour. */
     private static int distance(ConfigurationPropertyName first, ConfigurationPropertyName second) {
-        String from = letters(first);
-        String to = letters(second);
+        String from = PropertyNames.letters(first);
+        String to = PropertyNames.letters(second);
         int[][] edits = new int[from.length() + 1][to.length() + 1];
         Arrays.setAll(edits[0], column -> column);
         for (int i = 1; i <= from.length(); i++) {
@@ -225,9 +216,5 @@ final class UnknownProperties {
             }
         }
         return edits[from.length()][to.length()];
-    }
-
-    private static String letters(ConfigurationPropertyName name) {
-        return name.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 }
