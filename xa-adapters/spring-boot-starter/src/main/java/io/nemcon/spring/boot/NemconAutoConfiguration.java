@@ -4,10 +4,27 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.spring.boot.NemconProperties.OwnManagers;
+import io.nemcon.spring.boot.datasource.BootTypes;
+import io.nemcon.spring.boot.datasource.ConfiguredDatabases;
+import io.nemcon.spring.boot.datasource.EnlistedPoolMetadata;
+import io.nemcon.spring.boot.datasource.NamedDatabases;
+import io.nemcon.spring.boot.datasource.OnlyDatabase;
+import io.nemcon.spring.boot.datasource.OnlyResource;
+import io.nemcon.spring.boot.datasource.OwnDataSources;
+import io.nemcon.spring.boot.datasource.PropertyNames;
+import io.nemcon.spring.boot.datasource.ShardedDatabase;
 import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
+import io.nemcon.spring.boot.ledger.AbandonedLedgers;
+import io.nemcon.spring.boot.ledger.LedgerFolders;
+import io.nemcon.spring.boot.ledger.NeedlessLedger;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
+import io.nemcon.spring.boot.migration.BootMigrations;
+import io.nemcon.spring.boot.migration.Migrations;
 import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
+import io.nemcon.spring.boot.resource.ClosedLast;
+import io.nemcon.spring.boot.resource.Recoverables;
+import io.nemcon.spring.boot.resource.ResourceNames;
 import io.nemcon.spring.boot.risk.UnfinishedTransactions;
 import io.nemcon.spring.boot.risk.WatchedAsyncMethods;
 import io.nemcon.spring.boot.risk.WatchedJobs;
@@ -102,7 +119,7 @@ public class NemconAutoConfiguration {
     /** @param closedLast is closed after the client, because the client depends on it */
     @Bean(name = NamedDatabases.CLIENT_BEAN)
     @ConditionalOnMissingBean
-    public Nemcon nemcon(
+    Nemcon nemcon(
             NemconProperties properties,
             Environment environment,
             ObjectProvider<MetricSink> sinks,

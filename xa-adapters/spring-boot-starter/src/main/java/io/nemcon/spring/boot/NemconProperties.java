@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskPolicy;
+import io.nemcon.spring.boot.datasource.DatabaseProperties;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

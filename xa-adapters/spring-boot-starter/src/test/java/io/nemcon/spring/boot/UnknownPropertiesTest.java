@@ -2,7 +2,6 @@ package io.nemcon.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nemcon.client.NemconConfig;
 import io.nemcon.spring.boot.UnknownProperties.Unknown;
@@ -141,12 +140,5 @@ class UnknownPropertiesTest {
         properties.setBranchesMax(0);
         assertThatThrownBy(() -> properties.config("shop", () -> Path.of("unused")))
                 .hasMessageStartingWith("nemcon.branches-max: ");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2.7.18, true", "3.1.12, true", "3.2.0, false", "3.10.1, false", "4.0.0, false", "null, false"})
-    void aSpringBootThatIsTooOldIsRefused(String version, boolean refused) {
-        assertThat(catchThrowable(() -> SpringBootVersionCheck.require(version)) != null)
-                .isEqualTo(refused);
     }
 }

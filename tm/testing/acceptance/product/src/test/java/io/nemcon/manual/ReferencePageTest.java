@@ -192,7 +192,7 @@ class ReferencePageTest {
     }
 
     private static Stream<Setting> springProperties() throws IOException {
-        String database = source(STARTER, "spring.boot.DatabaseProperties");
+        String database = source(STARTER, "spring.boot.datasource.DatabaseProperties");
         int liquibase = database.indexOf("public static class Liquibase");
         String metadata = Files.readString(CHECKOUT.resolve(
                 STARTER + "/src/main/resources/META-INF/additional-spring-configuration-metadata.json"));

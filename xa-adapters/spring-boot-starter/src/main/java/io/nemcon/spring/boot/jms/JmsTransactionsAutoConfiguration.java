@@ -1,10 +1,10 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.spring.boot.ClosedLast;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.spring.boot.Recoverables;
-import io.nemcon.spring.boot.ResourceNames;
+import io.nemcon.spring.boot.resource.ClosedLast;
+import io.nemcon.spring.boot.resource.Recoverables;
+import io.nemcon.spring.boot.resource.ResourceNames;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -7,7 +7,7 @@ import io.nemcon.agent.outbox.OutboxMessage;
 import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
-import io.nemcon.spring.boot.ClosedLast;
+import io.nemcon.spring.boot.resource.ClosedLast;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,0 +1,24 @@
+package io.nemcon.spring.boot.failure;
+
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Stops an application whose Spring Boot is too old before it fails on a missing class. Runs on Spring Boot 2 too. */
+final class SpringBootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        if (context.getEnvironment().getProperty("nemcon.enabled", Boolean.class, true)) {
+            require(String.valueOf(SpringBootVersion.getVersion()));
+        }
+    }
+
+    static void require(String version) {
+        if (version.matches("([12]|3\\.[01])\\..*")) {
+            throw new UnsafeBeanException(
+                    "Nemcon's starter needs Spring Boot 3.2 or newer, but this application has " + version + ".",
+                    "Upgrade Spring Boot, or remove the starter.");
+        }
+    }
+}
