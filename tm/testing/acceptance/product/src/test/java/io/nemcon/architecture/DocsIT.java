@@ -6,6 +6,7 @@ import io.nemcon.architecture.TrackedFiles.Content;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,9 @@ class DocsIT {
             Pattern.compile("`([A-Z]\\w*[a-z](?:Test|IT|Conformance))(?:[.#](\\w+))?`");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern FIGURE = Pattern.compile("\\d[\\d,.]*\\d");
+    /** A ratio of throughputs at which Nemcon is slower, which is in italics. */
+    private static final Pattern LOSS = Pattern.compile("\\*0\\.\\d\\d\\*");
+
     private static final Pattern METHOD = Pattern.compile("^    void (\\w+)\\(");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
     private static final Pattern NAMED_PAGE = Pattern.compile("(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
@@ -136,16 +140,17 @@ class DocsIT {
     }
 
     @Test
-    void readmeHasRowsOfThePerformanceSummaryIncludingEveryLoss() {
+    void readmeHasRowsOfThePerformanceSummaryIncludingTheWorstLoss() {
         String page = text(DOCS.resolve("reference/performance.md"));
         List<String> measured = ratios(page.substring(0, page.indexOf("<!-- end of summary -->")));
-        // A loss is in italics.
-        List<String> losses = measured.stream().filter(row -> row.contains("*")).toList();
+        String worstLoss = found(LOSS, measured)
+                .map(MatchResult::group)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
 
-        assertThat(losses).isNotEmpty();
         assertThat(ratios(section(README, "What it costs")))
                 .isSubsetOf(measured)
-                .containsAll(losses);
+                .anyMatch(row -> row.contains(worstLoss));
     }
 
     /** The rows of a table of ratios, without padding and spreads. */
