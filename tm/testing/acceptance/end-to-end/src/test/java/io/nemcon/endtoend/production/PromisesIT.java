@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rows of the table "When something goes wrong" in docs/internals/correctness.md, on single PostgreSQL servers. */
+/** Checks the promises of docs/internals/correctness.md under faults, on single PostgreSQL servers. */
 class PromisesIT extends Comparison {
 
     private static final String LOCK = "account";
