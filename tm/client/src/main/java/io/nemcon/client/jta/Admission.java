@@ -147,7 +147,7 @@ final class Admission {
      * Lets the group know this process's service before it sends a call in its own transaction, so that no other instance
      * serves a call back. Only the first transaction waits for that.
      */
-    static void describeCaller(Environment environment, NemconTransaction transaction, TransactionContext context) {
+    static void describeCaller(Environment environment, GlobalTransaction transaction, TransactionContext context) {
         try {
             CompletableFuture<Result> described =
                     environment.sessions().joinRequests().service().describe(false, hashesOf(environment));
@@ -186,15 +186,16 @@ final class Admission {
     }
 
     /** Keeps the admission for a new leader until the transaction has completed. Has to precede the call's work. */
-    void keepUntilCompleted(NemconTransaction transaction) {
+    void keepUntilCompleted(GlobalTransaction transaction) {
         if (service.beginWork(gtrid)) {
             transaction.whenCompleted(() -> service.completed(gtrid));
         }
     }
 
     /** Ends the call. Other instances stay out of the transaction if this process has written in it. */
-    void end(@Nullable NemconTransaction served) {
+    void end(@Nullable GlobalTransaction served) {
         service.leave(
-                gtrid, served != null && served.outgoingCalls().participants().hasWritten());
+                gtrid,
+                served != null && served.calls().outgoing().participants().hasWritten());
     }
 }

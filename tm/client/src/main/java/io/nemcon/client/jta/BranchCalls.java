@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class BranchCalls {
 
     private final Step.Answers protocol;
-    private final TransactionParts parts;
+    private final GlobalTransaction transaction;
     private final IntConsumer statusListener;
     private final List<Enlistment> branches;
     private final BranchIncidents incidents;
@@ -65,13 +65,12 @@ final class BranchCalls {
      * @param freezeReason why the transaction accepts no more work
      * @param statusListener receives each change of the transaction's JTA status
      */
-    BranchCalls(Step.Answers protocol, TransactionParts parts, String freezeReason, IntConsumer statusListener) {
+    BranchCalls(Step.Answers protocol, GlobalTransaction transaction, String freezeReason, IntConsumer statusListener) {
         this.protocol = protocol;
-        this.parts = parts;
+        this.transaction = transaction;
         this.statusListener = statusListener;
-        this.branches = parts.branches().freeze(freezeReason);
-        this.incidents = new BranchIncidents(
-                parts.environment().sessions(), parts.transaction().gtrid(), branches);
+        this.branches = transaction.branches().freeze(freezeReason);
+        this.incidents = new BranchIncidents(transaction.environment().sessions(), transaction.gtrid(), branches);
     }
 
     List<Enlistment> enlistments() {
@@ -127,14 +126,14 @@ final class BranchCalls {
             return List.of();
         }
         throw new IllegalStateException(
-                "internal error: " + parts.transaction() + " received an unexpected commit protocol step: " + step);
+                "internal error: " + transaction + " received an unexpected commit protocol step: " + step);
     }
 
     /** Waits until the coordinator has registered the transaction's locks and undo-mode branches. */
     List<Step> awaitAnnouncement(CompletableFuture<Result> response) {
         statusListener.accept(Status.STATUS_PREPARING);
         reportsImmediately = true;
-        return new LockAnnouncement(protocol, parts.deadline()).awaitResponse(response);
+        return new LockAnnouncement(protocol, transaction.deadline()).awaitResponse(response);
     }
 
     /** Whether all branches of this step can be committed after {@code commit()} has returned to the application. */
@@ -169,9 +168,9 @@ final class BranchCalls {
 
     private void reportFinished(List<FinishedBranch> finished) {
         if (reportsImmediately) {
-            parts.environment().sessions().reportNow(finished);
+            transaction.environment().sessions().reportNow(finished);
         } else {
-            parts.environment().sessions().report(finished);
+            transaction.environment().sessions().report(finished);
         }
     }
 
@@ -196,7 +195,7 @@ final class BranchCalls {
         }
         results.forEach(answer -> recordFirstFailure(answer.cause()));
         if (votingCancelled) {
-            protocol.onTimeout(parts.deadline().describe());
+            protocol.onTimeout(transaction.deadline().describe());
         }
         List<Step> next = List.of();
         for (int i = 0; i < targets.size(); i++) {
@@ -230,8 +229,8 @@ final class BranchCalls {
     }
 
     private List<Step> commitBranches(List<Enlistment> targets) {
-        List<BranchEnd> results =
-                new CommitOrder(parts).commit(targets, group -> callBranches(Phase.COMMIT, group, Enlistment::commit));
+        List<BranchEnd> results = new CommitOrder(transaction)
+                .commit(targets, group -> callBranches(Phase.COMMIT, group, Enlistment::commit));
         return onBranchesCompleted(Phase.COMMIT, targets, results::get);
     }
 
@@ -296,7 +295,7 @@ final class BranchCalls {
         for (Enlistment branch : targets) {
             calls.add(() -> call.apply(branch));
         }
-        PhaseExecutor phases = parts.environment().workers().phaseExecutor();
+        PhaseExecutor phases = transaction.environment().workers().phaseExecutor();
         return canPipelineCalls(phase, targets)
                 ? phases.runAllPipelined(phase, calls)
                 : phases.runAllWithFastCallsInline(
@@ -358,6 +357,6 @@ final class BranchCalls {
                 return branch;
             }
         }
-        throw new IllegalArgumentException(parts.transaction() + " has no branch " + number);
+        throw new IllegalArgumentException(transaction + " has no branch " + number);
     }
 }

@@ -2,10 +2,12 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.Enlister.BranchFactory;
+import io.nemcon.client.lock.LockException;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.LockWant;
 import io.nemcon.node.host.Host;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -241,6 +243,20 @@ final class BranchList {
         return "tx " + gtrid + ": " + local.describe() + " can't be prepared, so it can't be part of a transaction that"
                 + " spans services: call the service outside the transaction, or use a mode that can be prepared"
                 + remedyHint(local);
+    }
+
+    /** Refuses a lock if a branch reads from a snapshot, which may lack the changes of the lock's previous holder. */
+    void checkNoSnapshotBeforeLock(List<LockWant> wants) {
+        for (Enlistment branch : branches) {
+            if (branch.hasSnapshot()) {
+                throw new LockException(
+                        LockException.Kind.TOO_LATE,
+                        "tx " + gtrid + ": lock " + wants.get(0).lock() + " is requested too late: "
+                                + branch.describe()
+                                + " already uses a snapshot (REPEATABLE READ or above), so it may read rows as they"
+                                + " were before the lock; lock first, then use the connection");
+            }
+        }
     }
 
     private @Nullable Enlistment find(Object key) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Each process commits and reports its own databases before it waits for those of the others. The process that began
  * the transaction then waits for its services, and a service only for databases, so no two wait for each other.
  */
-record CommitOrder(TransactionParts parts) {
+record CommitOrder(GlobalTransaction transaction) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitOrder.class);
 
@@ -77,23 +77,23 @@ record CommitOrder(TransactionParts parts) {
 
     /** Returns whether all other processes of the transaction are known to have committed their databases. */
     private boolean awaitOtherProcesses(List<Enlistment> databases, List<BranchEnd> results) {
-        boolean isService = parts.transaction() instanceof JoinedTransaction;
-        if (!isService && !parts.transaction().isPropagated()) {
+        boolean isService = transaction.isJoined();
+        if (!isService && !transaction.calls().isPropagated()) {
             return true;
         }
         reportCommitted(databases, results);
-        Host host = parts.environment().host();
+        Host host = transaction.environment().host();
         long untilNanos = host.nanoTime() + ServicesPhaseTwo.TIMEOUT_NANOS;
-        if (!isService && new ServicesPhaseTwo(parts).awaitProgress().over()) {
+        if (!isService && new ServicesPhaseTwo(transaction).awaitProgress().over()) {
             return true;
         }
         long delayNanos = FIRST_POLL_DELAY_NANOS;
         while (untilNanos - host.nanoTime() > 0
-                && !parts.environment().sessions().joinRequests().isClosed()) {
+                && !transaction.environment().sessions().joinRequests().isClosed()) {
             if (areOtherDatabasesFinished(databases, untilNanos)) {
                 return true;
             }
-            parts.deadline().sleepUntil(host.nanoTime() + delayNanos);
+            transaction.deadline().sleepUntil(host.nanoTime() + delayNanos);
             delayNanos = Math.min(2 * delayNanos, POLL_DELAY_MAX_NANOS);
         }
         return false;
@@ -108,25 +108,26 @@ record CommitOrder(TransactionParts parts) {
             }
         }
         if (!finished.isEmpty()) {
-            parts.environment().sessions().reportNow(finished);
+            transaction.environment().sessions().reportNow(finished);
         }
     }
 
     private boolean areOtherDatabasesFinished(List<Enlistment> own, long untilNanos) {
         try {
             CompletableFuture<Answer> answer =
-                    parts.environment().sessions().joinRequests().describe(gtrid());
-            return parts.deadline().awaitUninterruptibly(answer, untilNanos) instanceof Answer.TransactionDetail detail
+                    transaction.environment().sessions().joinRequests().describe(gtrid());
+            return transaction.deadline().awaitUninterruptibly(answer, untilNanos)
+                            instanceof Answer.TransactionDetail detail
                     && detail.left().stream()
                             .allMatch(left -> BranchId.isOfBroker(left.number())
                                     || own.stream().anyMatch(branch -> branch.number() == left.number()));
         } catch (ExecutionException | TimeoutException | RuntimeException unanswered) {
-            LOG.debug("{}: the group has not said which databases have committed", parts.transaction(), unanswered);
+            LOG.debug("{}: the group has not said which databases have committed", transaction, unanswered);
             return false;
         }
     }
 
     private Gtrid gtrid() {
-        return parts.transaction().gtrid();
+        return transaction.gtrid();
     }
 }

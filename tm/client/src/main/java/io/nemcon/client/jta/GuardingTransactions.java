@@ -22,7 +22,7 @@ record GuardingTransactions(NemconTransactionManager manager) {
     @Nullable
     Object run(Write write) throws SQLException {
         ThreadTransactions threads = manager.threadTransactions();
-        NemconTransaction outer = threads.current(); // The connection is not part of it.
+        GlobalTransaction outer = threads.current(); // The connection is not part of it.
         threads.setCurrent(null);
         try {
             begin();

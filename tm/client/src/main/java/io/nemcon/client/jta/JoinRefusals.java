@@ -3,7 +3,6 @@ package io.nemcon.client.jta;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.context.JoinRefusedException.Kind;
 import io.nemcon.client.context.Receipt;
-import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
@@ -18,11 +17,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Creates the exceptions with which a call is refused. */
 final class JoinRefusals {
-
-    static final String WRONG_INSTANCE_MESSAGE =
-            "another instance of that service has work in the transaction, and the two would"
-                    + " not see each other's changes. Send all calls of a transaction to the same instance: use a load"
-                    + " balancer that Nemcon supports, or let your proxy hash on the header " + ServiceCall.ID_HEADER;
 
     private JoinRefusals() {}
 
@@ -103,15 +97,16 @@ final class JoinRefusals {
         return new JoinRefusedException(
                 Receipt.Kind.MISDIRECTED,
                 "tx " + gtrid + " has reached a second instance of '" + identity.name() + "': "
-                        + WRONG_INSTANCE_MESSAGE);
+                        + ServiceIdentity.WRONG_INSTANCE_MESSAGE);
     }
 
     static JoinRefusedException continuedAtWrongInstance(Gtrid gtrid) {
-        return new JoinRefusedException(Kind.OVER, "tx " + gtrid + " can't go on here: " + WRONG_INSTANCE_MESSAGE);
+        return new JoinRefusedException(
+                Kind.OVER, "tx " + gtrid + " can't go on here: " + ServiceIdentity.WRONG_INSTANCE_MESSAGE);
     }
 
     /** Also marks the transaction for rollback, because the caller has missed the response to work that may be done. */
-    static JoinRefusedException repeated(NemconTransaction transaction, String target) {
+    static JoinRefusedException repeated(GlobalTransaction transaction, String target) {
         String reason = target + " was sent twice, by a library or proxy that repeats calls, and its work may have"
                 + " been done already";
         transaction.markForRollback(new RollbackCause(Reason.APPLICATION, reason));

@@ -50,9 +50,6 @@ final class JoinedCommitDriver implements Terminator {
     /** Keeps threads from entering the transaction while idle connections are given back. Taken before the lock. */
     private final HostLock entryLock;
 
-    /** The transaction's components. Set during construction, before any other thread can see this object. */
-    private @Nullable TransactionParts transactionParts;
-
     private volatile @Nullable BranchCalls branchCalls;
 
     /**
@@ -96,14 +93,12 @@ final class JoinedCommitDriver implements Terminator {
         this.context = context;
         this.loggedJoin = new LoggedJoin(
                 session, context, deadline, environment.sessions().joinRequests());
-        this.transaction = new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, parts -> {
-            transactionParts = parts;
-            return this;
-        });
-        this.locks = new JoinedLocks(session, parts(), loggedJoin);
+        this.transaction =
+                new JoinedTransaction(context.gtrid(), session, joinIndex, deadline, environment, created -> this);
+        this.locks = new JoinedLocks(session, transaction, loggedJoin);
     }
 
-    NemconTransaction transaction() {
+    GlobalTransaction transaction() {
         return transaction;
     }
 
@@ -138,8 +133,8 @@ final class JoinedCommitDriver implements Terminator {
     public void releaseIdleConnections() {
         entryLock.lock();
         try {
-            if (isOnlyThread() && parts().lifecycle().status() == Status.STATUS_ACTIVE) {
-                parts().branches().releaseIdleBranches();
+            if (isOnlyThread() && transaction.lifecycle().status() == Status.STATUS_ACTIVE) {
+                transaction.branches().releaseIdleBranches();
             }
         } finally {
             entryLock.unlock();
@@ -195,7 +190,7 @@ final class JoinedCommitDriver implements Terminator {
         } finally {
             lock.unlock();
         }
-        if (decided == Outcome.ABORTED && parts().lifecycle().markRollbackOnly(alreadyDecidedCause(decided))) {
+        if (decided == Outcome.ABORTED && transaction.lifecycle().markRollbackOnly(alreadyDecidedCause(decided))) {
             rollBackIfInBeforeCompletion();
         }
         scheduleNextStep();
@@ -219,7 +214,7 @@ final class JoinedCommitDriver implements Terminator {
 
     @Override
     public boolean rollBackAsynchronously(RollbackCause reason) {
-        if (!parts().lifecycle().markRollbackOnly(reason)) {
+        if (!transaction.lifecycle().markRollbackOnly(reason)) {
             return false;
         }
         lock.lock();
@@ -303,15 +298,16 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     private void prepareAndVote() {
-        TransactionParts parts = parts();
-        transaction.awaitServiceCallChecks(true);
-        parts.lifecycle().claimCommit();
-        parts.synchronizations().runBeforeCompletion(transaction, parts.lifecycle(), environment.threadTransactions());
-        if (!parts.lifecycle().startCompletion()) {
+        transaction.calls().awaitChecks(true);
+        transaction.lifecycle().claimCommit();
+        transaction
+                .synchronizations()
+                .runBeforeCompletion(transaction, transaction.lifecycle(), environment.threadTransactions());
+        if (!transaction.lifecycle().startCompletion()) {
             environment.host().awaitDone(concurrentRollbackDone);
             return;
         }
-        RollbackCause cause = parts.lifecycle().rollbackCause();
+        RollbackCause cause = transaction.lifecycle().rollbackCause();
         BranchCalls calls = createBranchCalls("the process that began it has started to commit it");
         if (cause == null) {
             executeSteps(calls, protocol.prepare(calls.participants()));
@@ -328,7 +324,7 @@ final class JoinedCommitDriver implements Terminator {
      */
     private void rollBackIfInBeforeCompletion() {
         environment.workers().runInBackground(() -> {
-            if (parts().lifecycle().takeOverIfRollbackOnly()) {
+            if (transaction.lifecycle().takeOverIfRollbackOnly()) {
                 try {
                     rollBackBranches();
                     sendVote();
@@ -341,9 +337,8 @@ final class JoinedCommitDriver implements Terminator {
 
     /** Rolls back the branches, with the first reason for which the transaction was marked. */
     private void rollBackBranches() {
-        TransactionParts parts = parts();
-        parts.branches().all().forEach(Enlistment::cancel); // The rollback must not wait for a running statement.
-        RollbackCause first = parts.lifecycle().rollbackCause();
+        transaction.branches().all().forEach(Enlistment::cancel); // The rollback must not wait for a running statement.
+        RollbackCause first = transaction.lifecycle().rollbackCause();
         String reason = first == null ? "this process has abandoned its work in it" : first.message();
         BranchCalls calls = createBranchCalls(reason);
         executeSteps(calls, protocol.rollBackAndVoteNo(calls.participants(), reason));
@@ -352,13 +347,12 @@ final class JoinedCommitDriver implements Terminator {
 
     private void rollBackBeforeVote() {
         Outcome decided = knownOutcome();
-        parts().lifecycle().claimRollback(decided == null ? timeoutCause() : alreadyDecidedCause(decided));
+        transaction.lifecycle().claimRollback(decided == null ? timeoutCause() : alreadyDecidedCause(decided));
         rollBackBranches();
     }
 
     private BranchCalls createBranchCalls(String reason) {
-        TransactionParts parts = parts();
-        BranchCalls calls = new BranchCalls(protocol, parts, reason, parts.lifecycle()::setStatus);
+        BranchCalls calls = new BranchCalls(protocol, transaction, reason, transaction.lifecycle()::setStatus);
         if (locks.hasLocks()) {
             calls.enableImmediateReports();
         }
@@ -393,7 +387,7 @@ final class JoinedCommitDriver implements Terminator {
             calls.releaseBranches();
         }
         boolean rolledBack = vote.vote() == Vote.NO;
-        parts().lifecycle().setStatus(rolledBack ? Status.STATUS_ROLLEDBACK : Status.STATUS_PREPARED);
+        transaction.lifecycle().setStatus(rolledBack ? Status.STATUS_ROLLEDBACK : Status.STATUS_PREPARED);
     }
 
     private void sendVote() {
@@ -474,7 +468,6 @@ final class JoinedCommitDriver implements Terminator {
 
     private void releaseAndRunAfterCompletion(Outcome decided) {
         releaseBranches();
-        TransactionParts parts = parts();
         Told result = resultOfOwnWork(decided);
         int status =
                 switch (result.kind()) {
@@ -482,11 +475,11 @@ final class JoinedCommitDriver implements Terminator {
                     case ROLLED_BACK, HEURISTIC_ROLLBACK -> Status.STATUS_ROLLEDBACK;
                     case MIXED, UNKNOWN -> Status.STATUS_UNKNOWN;
                 };
-        parts.lifecycle().setStatus(status);
-        parts.lifecycle().setResult(result);
-        parts.synchronizations().runAfterCompletion(status, transaction);
-        parts.values().clear();
-        parts.lifecycle().markAfterCompletionDone();
+        transaction.lifecycle().setStatus(status);
+        transaction.lifecycle().setResult(result);
+        transaction.synchronizations().runAfterCompletion(status, transaction);
+        transaction.values().clear();
+        transaction.lifecycle().markAfterCompletionDone();
     }
 
     /** Returns what became of this process's work. A decision to commit covers only work that it has voted for. */
@@ -514,14 +507,6 @@ final class JoinedCommitDriver implements Terminator {
         } finally {
             lock.unlock();
         }
-    }
-
-    private TransactionParts parts() {
-        TransactionParts parts = transactionParts;
-        if (parts == null) {
-            throw new IllegalStateException("internal error: the joined transaction is not initialized yet");
-        }
-        return parts;
     }
 
     /** Always throws, because only the process that began a transaction may commit it. */

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 final class JoinedLocks {
 
     private final SessionId session;
-    private final TransactionParts parts;
+    private final GlobalTransaction transaction;
     private final LoggedJoin loggedJoin;
 
     /**
@@ -39,11 +39,11 @@ final class JoinedLocks {
     private final List<LockClaim> openRequests = new CopyOnWriteArrayList<>();
 
     /** Creates the locks of the session that has joined the transaction. */
-    JoinedLocks(SessionId session, TransactionParts parts, LoggedJoin loggedJoin) {
+    JoinedLocks(SessionId session, GlobalTransaction transaction, LoggedJoin loggedJoin) {
         this.loggedJoin = loggedJoin;
         this.session = session;
-        this.parts = parts;
-        this.lockOwnerId = parts.environment().threadLocks().unusedNumber();
+        this.transaction = transaction;
+        this.lockOwnerId = transaction.environment().threadLocks().unusedNumber();
     }
 
     /** Acquires the locks that the transaction does not hold yet, like {@link TransactionLocks#lock}. */
@@ -54,8 +54,8 @@ final class JoinedLocks {
         if (missing.isEmpty()) {
             return true;
         }
-        Gtrid gtrid = parts.transaction().gtrid();
-        TransactionLocks.refuseIfSnapshotTaken(gtrid, parts.branches(), missing);
+        Gtrid gtrid = transaction.gtrid();
+        transaction.branches().checkNoSnapshotBeforeLock(missing);
         refuseIfHeldByThread(gtrid, missing);
         if (grantedLocks.size() >= CommandCodec.TOKENS_MAX) {
             throw new LockException(
@@ -71,9 +71,9 @@ final class JoinedLocks {
                 gtrid,
                 new LockCommand.Acquire(lockOwnerId, 0, missing, timeoutNanos > 0, 0, "for the joined tx " + gtrid));
         long timeout = timeoutNanos > 0
-                ? Math.min(timeoutNanos, parts.deadline().nanosLeft())
-                : parts.deadline().nanosLeft();
-        Environment environment = parts.environment();
+                ? Math.min(timeoutNanos, transaction.deadline().nanosLeft())
+                : transaction.deadline().nanosLeft();
+        Environment environment = transaction.environment();
         LockClaim claim = Claiming.awaitOnce(environment.host(), missing, () -> request(command), timeout);
         if (claim == null) {
             return false;
@@ -81,15 +81,15 @@ final class JoinedLocks {
         openRequests.remove(claim);
         environment.threadLocks().granted(claim);
         grantedLocks.add(claim);
-        parts.transaction().whenCompleted(claim::endedWithTransaction);
+        transaction.whenCompleted(claim::endedWithTransaction);
         return true;
     }
 
     private LockClaim request(LockCommand.AcquireJoined command) throws SessionException {
-        LockClaim claim = parts.environment().sessions().joinRequests().claim(session, command);
+        LockClaim claim = transaction.environment().sessions().joinRequests().claim(session, command);
         openRequests.removeIf(request -> request.removed().isDone());
         openRequests.add(claim);
-        return parts.transaction().lockWaits().onLockRequest(claim);
+        return transaction.lockWaits().onLockRequest(claim);
     }
 
     /**
@@ -101,13 +101,14 @@ final class JoinedLocks {
         try {
             for (LockClaim request : openRequests) {
                 if (request.isGivenUp()) {
-                    parts.deadline()
+                    transaction
+                            .deadline()
                             .awaitUninterruptibly(
-                                    request.removed(), parts.deadline().expiresAtNanos());
+                                    request.removed(), transaction.deadline().expiresAtNanos());
                 }
             }
         } catch (ExecutionException | TimeoutException timedOut) {
-            parts.transaction().markForRollback(RollbackCause.timeoutAcrossServices(parts.deadline()));
+            transaction.markForRollback(RollbackCause.timeoutAcrossServices(transaction.deadline()));
         }
     }
 
@@ -116,7 +117,7 @@ final class JoinedLocks {
      * thread's locks, and the transaction would wait for the lock until it timed out.
      */
     private void refuseIfHeldByThread(Gtrid gtrid, List<LockWant> wants) {
-        ThreadHolds holds = parts.environment().threadLocks();
+        ThreadHolds holds = transaction.environment().threadLocks();
         List<LockClaim> held = new ArrayList<>(holds.ofThisThread());
         held.addAll(holds.keptBy(gtrid));
         for (LockWant want : wants) {

@@ -12,15 +12,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A transaction that another process began and this process has joined. Threads may work in it and mark it for
- * rollback, but not commit or roll it back.
+ * A transaction that another process began and this process has joined. Writes in it have risks of their own.
  */
-final class JoinedTransaction extends NemconTransaction {
+final class JoinedTransaction extends GlobalTransaction {
 
     /** Matches a lock's name from its first separator or digit on, which usually is the id of a row. */
     private static final Pattern VARIABLE_PART = Pattern.compile("[^\\p{L}._-].*", Pattern.DOTALL);
-
-    private final Environment environment;
 
     /** Whether a call has come that Nemcon watches for repeats and lost replies: a numbered one, or a broadcast. */
     private volatile boolean hasWatchedCall;
@@ -31,9 +28,8 @@ final class JoinedTransaction extends NemconTransaction {
             int joinIndex,
             TransactionDeadline deadline,
             Environment environment,
-            Function<TransactionParts, Terminator> terminatorFactory) {
+            Function<GlobalTransaction, Terminator> terminatorFactory) {
         super(gtrid, session, joinIndex, deadline, environment, terminatorFactory);
-        this.environment = environment;
     }
 
     /** Notes a numbered call or a broadcast. Threads that join without a number may then be continuing its work. */
@@ -43,7 +39,7 @@ final class JoinedTransaction extends NemconTransaction {
 
     @Override
     void checkRisksOfChange() throws SQLException {
-        RiskRegistry risks = environment.risks();
+        RiskRegistry risks = environment().risks();
         if (!hasWatchedCall) {
             risks.checkStatement(
                     RiskKind.UNNUMBERED_CALL,
@@ -51,14 +47,14 @@ final class JoinedTransaction extends NemconTransaction {
                     "This process writes in a transaction that it has joined without the header " + NumberedCall.HEADER
                             + ", so a repeated request would do its work twice");
         }
-        checkThreadLocks(environment.threadLocks().ofThisThread());
-        checkThreadLocks(environment.threadLocks().keptBy(gtrid())); // JPA writes after the method has unlocked.
+        checkThreadLocks(environment().threadLocks().ofThisThread());
+        checkThreadLocks(environment().threadLocks().keptBy(gtrid())); // JPA writes after the method has unlocked.
     }
 
     private void checkThreadLocks(List<LockClaim> claims) throws SQLException {
         for (LockClaim claim : claims) {
             String name = claim.acquire().wants().get(0).lock().value();
-            environment
+            environment()
                     .risks()
                     .checkStatement(
                             RiskKind.THREAD_LOCK_IN_SERVICE,
@@ -66,21 +62,5 @@ final class JoinedTransaction extends NemconTransaction {
                             "The lock " + name + " was taken for a thread that writes in a joined transaction, so the"
                                     + " commit would not depend on that lock");
         }
-    }
-
-    @Override
-    public void commit() {
-        throw notOwnerException("commit");
-    }
-
-    @Override
-    public void rollback() {
-        throw notOwnerException("rollback");
-    }
-
-    private IllegalStateException notOwnerException(String operation) {
-        return new IllegalStateException("tx " + gtrid() + " was begun by another process, session "
-                + gtrid().session() + ", and only that process may call " + operation
-                + "(); call setRollbackOnly() to make it roll back");
     }
 }

@@ -176,8 +176,9 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
                             + " back. To wait longer, raise its close timeout",
                     environment.config().name(),
                     Plurals.count(drivers.size(), "transaction"));
-            forEach(transaction ->
-                    transaction.rollBackAsynchronously(new RollbackCause(Reason.SESSION_ENDED, "it was shut down")));
+            forEach(transaction -> transaction
+                    .terminator()
+                    .rollBackAsynchronously(new RollbackCause(Reason.SESSION_ENDED, "it was shut down")));
         }
     }
 
@@ -222,10 +223,10 @@ final class JoinedTransactions implements JoinedListener, AutoCloseable {
     }
 
     /** Visits the transactions in the order of their ids. */
-    void forEach(Consumer<NemconTransaction> visitor) {
+    void forEach(Consumer<GlobalTransaction> visitor) {
         drivers.values().stream()
                 .map(JoinedCommitDriver::transaction)
-                .sorted(Comparator.comparing(NemconTransaction::gtrid))
+                .sorted(Comparator.comparing(GlobalTransaction::gtrid))
                 .forEach(visitor);
     }
 

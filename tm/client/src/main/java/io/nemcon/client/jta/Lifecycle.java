@@ -86,6 +86,7 @@ final class Lifecycle {
     private volatile boolean allowsWorkWhenRollbackOnly;
     private volatile @Nullable RollbackCause rollbackCause;
     private volatile @Nullable Told result;
+    private volatile boolean resultDelivered;
     private volatile int status = Status.STATUS_ACTIVE;
 
     Lifecycle(Host host, Gtrid gtrid) {
@@ -109,6 +110,18 @@ final class Lifecycle {
 
     synchronized boolean markRollbackOnly(RollbackCause cause, RollbackMark mark) {
         return markRollbackOnlyLocked(cause, mark);
+    }
+
+    /**
+     * Marks the transaction rollback-only. Does nothing if it is already being rolled back.
+     *
+     * @throws IllegalStateException if its commit has begun, or the application has its result
+     */
+    void markRollbackOnlyOrThrow(RollbackCause cause, RollbackMark mark) {
+        if (!markRollbackOnly(cause, mark) && (resultDelivered || !isRollingBack())) {
+            throw new IllegalStateException(
+                    "tx " + gtrid + " can't be marked for rollback: its commit or rollback has begun");
+        }
     }
 
     /** Removes a mark of the kind {@link RollbackMark#UNTIL_SAVEPOINT_ROLLBACK}, unless a stronger one was set too. */
@@ -159,6 +172,23 @@ final class Lifecycle {
     @Nullable
     Told result() {
         return result;
+    }
+
+    Told requireResult() {
+        Told known = result;
+        if (known == null) {
+            throw new IllegalStateException("tx " + gtrid + " has not ended yet");
+        }
+        return known;
+    }
+
+    /** Notes that the application has received the result. After that no thread is associated with the transaction. */
+    void markResultDelivered() {
+        resultDelivered = true;
+    }
+
+    boolean isResultDelivered() {
+        return resultDelivered;
     }
 
     /**
@@ -401,5 +431,14 @@ final class Lifecycle {
      */
     synchronized boolean isOpen() {
         return stage == Stage.ACTIVE || stage == Stage.BEFORE_COMPLETION;
+    }
+
+    /** Throws {@link IllegalStateException} with this refusal unless the transaction {@link #isOpen}. */
+    void requireOpen(String refusal) {
+        if (!isOpen()) {
+            RollbackCause cause = rollbackCause;
+            throw new IllegalStateException("tx " + gtrid + ": " + refusal + ": "
+                    + (cause == null ? "its commit or rollback has begun, or it has ended" : cause.describe()));
+        }
     }
 }

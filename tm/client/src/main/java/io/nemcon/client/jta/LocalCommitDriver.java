@@ -106,21 +106,21 @@ final class LocalCommitDriver {
      */
     LocalCommitDriver(
             TransactionSlot slot,
-            TransactionParts parts,
+            GlobalTransaction transaction,
             String description,
             TransactionLocks locks,
             IntConsumer statusListener) {
         this.slot = slot;
-        this.deadline = parts.deadline();
-        this.environment = parts.environment();
+        this.deadline = transaction.deadline();
+        this.environment = transaction.environment();
         this.statusListener = statusListener;
         this.locks = locks;
         this.lastResource = new LastResource(environment.host(), slot, deadline, locks);
         this.protocol = new CommitProtocol(slot.gtrid());
-        this.branches = new BranchCalls(protocol, parts, description, statusListener);
+        this.branches = new BranchCalls(protocol, transaction, description, statusListener);
         // Completion has begun, so the transaction can no longer be propagated after this read.
-        this.propagated = parts.transaction().isPropagated();
-        this.startIndex = propagated ? parts.transaction().callContext().startIndex() : 0;
+        this.propagated = transaction.calls().isPropagated();
+        this.startIndex = propagated ? transaction.calls().context().startIndex() : 0;
         if (propagated) {
             protocol.markPropagated();
         }

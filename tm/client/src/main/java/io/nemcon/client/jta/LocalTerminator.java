@@ -38,8 +38,7 @@ final class LocalTerminator implements Terminator {
     private static final long APPLICATION_ROLLBACK_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final TransactionSlot slot;
-    private final TransactionParts parts;
-    private final NemconTransaction transaction;
+    private final GlobalTransaction transaction;
     private final Lifecycle lifecycle;
     private final TransactionLocks locks;
     private volatile @Nullable LocalCommitDriver commitDriver;
@@ -48,19 +47,36 @@ final class LocalTerminator implements Terminator {
     /** Null until the transaction is propagated. Guarded by this. */
     private @Nullable TransactionContext callContext;
 
-    LocalTerminator(TransactionSlot slot, TransactionParts parts) {
+    private LocalTerminator(TransactionSlot slot, GlobalTransaction transaction) {
         this.slot = slot;
-        this.parts = parts;
-        this.transaction = parts.transaction();
-        this.lifecycle = parts.lifecycle();
-        this.locks = new TransactionLocks(slot, parts);
+        this.transaction = transaction;
+        this.lifecycle = transaction.lifecycle();
+        this.locks = new TransactionLocks(slot, transaction);
+    }
+
+    /** Creates a transaction that the calling thread begins, with its terminator. */
+    static GlobalTransaction begin(TransactionSlot slot, TransactionDeadline deadline, Environment environment) {
+        GlobalTransaction transaction = new GlobalTransaction(
+                slot.gtrid(),
+                slot.gtrid().session(),
+                0,
+                deadline,
+                environment,
+                begun -> new LocalTerminator(slot, begun));
+        slot.attach(transaction.lockWaits());
+        slot.onTimeout(transaction.terminator()::onTimeout); // Must be last: it publishes the transaction.
+        return transaction;
     }
 
     @Override
     public Told commit() {
-        parts.synchronizations()
-                .runBeforeCompletion(transaction, lifecycle, parts.environment().threadTransactions());
-        transaction.refuseUnsafeResources(); // A lock or an XAResource may have come after the last database.
+        transaction
+                .synchronizations()
+                .runBeforeCompletion(
+                        transaction, lifecycle, transaction.environment().threadTransactions());
+        transaction
+                .coordination()
+                .refuseUnsafeResources(); // A lock or an XAResource may have come after the last database.
         if (!lifecycle.startCompletion()) {
             Told result = lifecycle.awaitResult(); // Another thread has taken over to roll back.
             runAfterCompletion();
@@ -80,7 +96,7 @@ final class LocalTerminator implements Terminator {
     private Told awaitJoinedServices(Told result) {
         LocalCommitDriver driver = commitDriver;
         return driver != null && driver.shouldAwaitJoinedServices(result)
-                ? new ServicesPhaseTwo(parts).await(result)
+                ? new ServicesPhaseTwo(transaction).await(result)
                 : result;
     }
 
@@ -89,9 +105,9 @@ final class LocalTerminator implements Terminator {
      * phase right here: that is the most common transaction, and it needs no protocol unless it fails.
      */
     private Told commitBranches() {
-        List<Enlistment> branches = parts.branches().freeze(COMMIT_HAS_BEGUN);
+        List<Enlistment> branches = transaction.branches().freeze(COMMIT_HAS_BEGUN);
         List<Long> tokens = locks.captureTokensForCommit();
-        if (branches.size() != 1 || !tokens.isEmpty() || transaction.isPropagated()) {
+        if (branches.size() != 1 || !tokens.isEmpty() || transaction.calls().isPropagated()) {
             return createCommitDriver(COMMIT_HAS_BEGUN).commit(tokens);
         }
         Enlistment only = branches.get(0);
@@ -163,8 +179,8 @@ final class LocalTerminator implements Terminator {
     }
 
     private void runAfterCompletion() {
-        parts.synchronizations().runAfterCompletion(lifecycle.status(), transaction);
-        parts.values().clear();
+        transaction.synchronizations().runAfterCompletion(lifecycle.status(), transaction);
+        transaction.values().clear();
         lifecycle.markAfterCompletionDone();
     }
 
@@ -174,7 +190,7 @@ final class LocalTerminator implements Terminator {
      * agents finish the prepared branches, and the session's watermark can advance.
      */
     private void handOverToRecovery() {
-        for (Enlistment branch : parts.branches().freeze("its commit or rollback has failed")) {
+        for (Enlistment branch : transaction.branches().freeze("its commit or rollback has failed")) {
             branch.release();
         }
         SessionCommand.Decide abort =
@@ -191,7 +207,7 @@ final class LocalTerminator implements Terminator {
     }
 
     private LocalCommitDriver createCommitDriver(String reason) {
-        LocalCommitDriver driver = new LocalCommitDriver(slot, parts, reason, locks, this::setStatus);
+        LocalCommitDriver driver = new LocalCommitDriver(slot, transaction, reason, locks, this::setStatus);
         commitDriver = driver;
         return driver;
     }
@@ -214,7 +230,8 @@ final class LocalTerminator implements Terminator {
     @Override
     public synchronized TransactionContext callContext() {
         if (callContext == null) {
-            long startIndex = parts.environment().sessions().joinRequests().committedIndex();
+            long startIndex =
+                    transaction.environment().sessions().joinRequests().committedIndex();
             callContext = new TransactionContext(slot.gtrid(), 0, slot.joinKey(), Math.max(1, startIndex));
         }
         return callContext;
@@ -243,19 +260,19 @@ final class LocalTerminator implements Terminator {
     @Override
     public void onTimeout() {
         LocalCommitDriver driver = commitDriver;
-        boolean spansServices = transaction.isPropagated();
+        boolean spansServices = transaction.calls().isPropagated();
         RollbackCause cause = spansServices
-                ? RollbackCause.timeoutAcrossServices(parts.deadline())
-                : new RollbackCause(Reason.TIMEOUT, parts.deadline().describe());
+                ? RollbackCause.timeoutAcrossServices(transaction.deadline())
+                : new RollbackCause(Reason.TIMEOUT, transaction.deadline().describe());
         if (lifecycle.markRollbackOnly(cause)) {
             // Logged because a thread that is calling a service sees only that service's error.
             if (spansServices) {
                 LOG.warn("{} is rolled back: {}", transaction, cause.message());
             }
             cancelStatementsAndRollBack();
-            transaction.reportIfLeftOpen();
+            transaction.work().watchWhetherLeftOpen();
         } else if (driver != null) {
-            parts.environment().workers().phaseExecutor().tryRun(driver::cancelVoting);
+            transaction.environment().workers().phaseExecutor().tryRun(driver::cancelVoting);
         }
     }
 
@@ -268,7 +285,7 @@ final class LocalTerminator implements Terminator {
         if (!lifecycle.markRollbackOnly(reason)) {
             return false;
         }
-        Workers workers = parts.environment().workers();
+        Workers workers = transaction.environment().workers();
         if (!workers.phaseExecutor().tryRun(this::cancelStatements)) {
             workers.runInBackground(this::cancelStatements);
         }
@@ -284,7 +301,7 @@ final class LocalTerminator implements Terminator {
 
     /** Cancels statements first, so that the rollback does not wait for them. Uses whichever pool has a thread free. */
     private void cancelStatementsAndRollBack() {
-        Workers workers = parts.environment().workers();
+        Workers workers = transaction.environment().workers();
         boolean begun = workers.phaseExecutor().tryRun(() -> {
             cancelStatements();
             workers.runInBackground(this::rollBackIfMarked);
@@ -298,7 +315,7 @@ final class LocalTerminator implements Terminator {
     }
 
     private void cancelStatements() {
-        parts.branches().all().forEach(Enlistment::cancel);
+        transaction.branches().all().forEach(Enlistment::cancel);
     }
 
     /**

@@ -92,13 +92,14 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         this.sessions = sessions;
         this.config = config;
         this.workers = new Workers(host, config, this::needsTimerTicks, this::tick);
+        MissingRecoveryAgentWarning missingAgentWarning = new MissingRecoveryAgentWarning(sessions, workers, risks);
         this.environment = new Environment(
                 host,
                 sessions,
                 workers,
                 threadTransactions,
                 threadLocks,
-                new MissingRecoveryAgentWarning(sessions, workers, risks),
+                transaction -> new NemconTransaction(transaction, missingAgentWarning),
                 config,
                 metrics,
                 new Warnings(),
@@ -151,10 +152,10 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     @Override
     public void begin() throws NotSupportedException, SystemException {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         if (current != null) {
             throw new NotSupportedException("the thread already has " + current
-                    + (current.isRollingBack()
+                    + (current.lifecycle().isRollingBack()
                             ? ", which can only roll back: call rollback() first"
                             : ", and transactions can't be nested: end it first, or suspend() it"));
         }
@@ -176,7 +177,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         try {
             TransactionSlot slot = sessions.begin(deadline.expiresAtNanos());
             workers.startPeriodicChecks();
-            NemconTransaction begun = NemconTransaction.begin(slot, deadline, environment);
+            GlobalTransaction begun = LocalTerminator.begin(slot, deadline, environment);
             threadTransactions.setCurrent(begun);
             threadTransactions.guards().applyTo(begun);
         } catch (SessionException refused) {
@@ -189,9 +190,9 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     @Override
     public void commit()
             throws RollbackException, HeuristicMixedException, HeuristicRollbackException, SystemException {
-        NemconTransaction current = requireTransaction("commit");
+        GlobalTransaction current = requireTransaction("commit");
         try {
-            current.commit();
+            current.jta().commit();
         } finally {
             threadTransactions.dissociateIfCompleted();
         }
@@ -199,9 +200,9 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     @Override
     public void rollback() throws SystemException {
-        NemconTransaction current = requireTransaction("roll back");
+        GlobalTransaction current = requireTransaction("roll back");
         try {
-            current.rollback();
+            current.jta().rollback();
         } finally {
             threadTransactions.dissociateIfCompleted();
         }
@@ -214,13 +215,16 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     @Override
     public int getStatus() {
-        NemconTransaction current = threadTransactions.current();
-        return current == null ? Status.STATUS_NO_TRANSACTION : current.getStatus();
+        GlobalTransaction current = threadTransactions.current();
+        return current == null
+                ? Status.STATUS_NO_TRANSACTION
+                : current.lifecycle().status();
     }
 
     @Override
     public @Nullable Transaction getTransaction() {
-        return threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
+        return current == null ? null : current.jta();
     }
 
     /** Sets the timeout of transactions that this thread begins from now on; 0 for the default. */
@@ -234,28 +238,29 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
 
     @Override
     public @Nullable Transaction suspend() {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         if (current == null) {
             return null;
         }
         threadTransactions.setCurrent(null);
         current.dissociateThread();
-        return current;
+        return current.jta();
     }
 
     /** Resumes the transaction on the calling thread. Does nothing if the thread has it already. */
     @Override
     public void resume(@Nullable Transaction transaction) throws InvalidTransactionException {
-        NemconTransaction current = threadTransactions.current();
-        if (current != null && current == transaction) {
+        GlobalTransaction current = threadTransactions.current();
+        if (current != null && current.jta() == transaction) {
             return;
         }
         if (current != null) {
             throw new IllegalStateException("the thread has " + current + ", so it can't resume " + transaction);
         }
-        if (!(transaction instanceof NemconTransaction resumed) || !resumed.belongsTo(threadTransactions)) {
+        if (!(transaction instanceof NemconTransaction ours) || ours.global().environment() != environment) {
             throw new InvalidTransactionException(transaction + " does not belong to this transaction manager");
         }
+        GlobalTransaction resumed = ours.global();
         if (resumed.isResultDelivered()) {
             throw new InvalidTransactionException(resumed + " has ended and can't be resumed");
         }
@@ -263,8 +268,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         resumed.associateThread();
     }
 
-    NemconTransaction requireTransaction(String purpose) {
-        NemconTransaction current = threadTransactions.current();
+    GlobalTransaction requireTransaction(String purpose) {
+        GlobalTransaction current = threadTransactions.current();
         if (current == null) {
             throw noTransactionException("to " + purpose);
         }

@@ -80,8 +80,8 @@ public final class NemconUserTransaction implements LockingTransaction {
     }
 
     private void lockOrThrowOnTimeout(List<LockWant> wants) throws InterruptedException {
-        NemconTransaction current = manager.requireTransaction("take a lock for");
-        if (!current.lock(wants, Long.MAX_VALUE)) {
+        GlobalTransaction current = manager.requireTransaction("take a lock for");
+        if (!current.coordination().lock(wants, Long.MAX_VALUE)) {
             throw new LockException(
                     LockException.Kind.TRANSACTION_OVER,
                     current + ": it timed out before lock " + wants.get(0).lock() + " was free");
@@ -91,6 +91,7 @@ public final class NemconUserTransaction implements LockingTransaction {
     @Override
     public boolean tryLock(Duration atMost, String... names) throws InterruptedException {
         return manager.requireTransaction("take a lock for")
+                .coordination()
                 .lock(toLockRequests(names, LockWant::exclusive), atMost.toNanos());
     }
 
@@ -112,6 +113,6 @@ public final class NemconUserTransaction implements LockingTransaction {
         if (!(held instanceof HeldClaim claim)) {
             throw new IllegalArgumentException(held + " belongs to another client");
         }
-        manager.requireTransaction("rely on a lock").dependOn(claim);
+        manager.requireTransaction("rely on a lock").coordination().dependOn(claim);
     }
 }

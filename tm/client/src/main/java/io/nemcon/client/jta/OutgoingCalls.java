@@ -49,7 +49,7 @@ final class OutgoingCalls {
         ROLLBACK
     }
 
-    private final NemconTransaction transaction;
+    private final GlobalTransaction transaction;
     private final TransactionDeadline deadline;
     private final Environment environment;
     private final Participants participants;
@@ -72,11 +72,11 @@ final class OutgoingCalls {
     private boolean hasSentCall;
     private volatile boolean servedNumberedCall;
 
-    OutgoingCalls(TransactionParts parts, SessionId self) {
-        this.transaction = parts.transaction();
-        this.deadline = parts.deadline();
-        this.environment = parts.environment();
-        this.participants = new Participants(self, environment.identity(), parts.branches(), environment.risks());
+    OutgoingCalls(GlobalTransaction transaction, SessionId self) {
+        this.transaction = transaction;
+        this.deadline = transaction.deadline();
+        this.environment = transaction.environment();
+        this.participants = new Participants(self, environment.identity(), transaction.branches(), environment.risks());
     }
 
     Participants participants() {
@@ -140,7 +140,7 @@ final class OutgoingCalls {
             pendingJoinChecks = CompletableFuture.allOf(pendingJoinChecks, checked);
         }
         JoinRequests requests = environment.sessions().joinRequests();
-        requests.listJoins(transaction.gtrid(), transaction.callContext().startIndex())
+        requests.listJoins(transaction.gtrid(), transaction.calls().context().startIndex())
                 .whenComplete((joins, failure) -> {
                     try {
                         if (failure == null) {
@@ -169,7 +169,7 @@ final class OutgoingCalls {
                 checkedServices.put(service, IfNotJoined.ROLLBACK);
                 return;
             }
-            certain = withoutReceipt.isEmpty() && !servedCallback && !(transaction instanceof JoinedTransaction);
+            certain = withoutReceipt.isEmpty() && !servedCallback && !transaction.isJoined();
         }
         if (consequence != IfNotJoined.ROLLBACK || !certain) {
             reportUnconfirmed(service, consequence, "the group knows no join that belongs to that call");
@@ -210,7 +210,7 @@ final class OutgoingCalls {
         try {
             environment.risks().checkStatement(RiskKind.SHARED_DATABASE, resource.value(), describeShared(resource));
         } catch (SQLException refused) {
-            transaction.control().setRollbackOnlyAfterRefusal(refused);
+            transaction.work().setRollbackOnly(String.valueOf(refused.getMessage()), refused);
             throw refused;
         }
     }
@@ -260,8 +260,8 @@ final class OutgoingCalls {
         reportSharedDatabases();
         if (commits
                 && !unreachedCalls.isEmpty()
-                && transaction.getStatus() == Status.STATUS_ACTIVE
-                && !transaction.control().settings().readOnly()) {
+                && transaction.lifecycle().status() == Status.STATUS_ACTIVE
+                && !transaction.work().requestedSettings().configured().readOnly()) {
             reportUnreachedCalls();
         }
         CompletableFuture<?> pending;
@@ -288,7 +288,8 @@ final class OutgoingCalls {
 
         private volatile boolean overHttp;
 
-        private final Runnable onWork = transaction.control().beginWorkBeyondSavepoints("the work of another service");
+        private final Runnable onWork =
+                transaction.work().savepoints().beginWorkBeyondSavepoints("the work of another service");
 
         Call(NumberedCall numbered) {
             this.numbered = numbered;
@@ -301,8 +302,7 @@ final class OutgoingCalls {
         }
 
         private ServiceCallGuard createGuard() {
-            return new ServiceCallGuard(
-                    transaction, transaction.control()::setRollbackOnlyAfterFailedCall, unreachedCalls);
+            return new ServiceCallGuard(transaction.jta(), transaction.calls()::onFailedCall, unreachedCalls);
         }
 
         @Override
@@ -340,7 +340,7 @@ final class OutgoingCalls {
             if (receipt.asksForAnotherInstance()) {
                 String reason = receipt.kind() == Receipt.Kind.STOPPING
                         ? "a service has refused a call because it is shutting down, and no other instance was reached"
-                        : "a service has refused a call: " + JoinRefusals.WRONG_INSTANCE_MESSAGE;
+                        : "a service has refused a call: " + ServiceIdentity.WRONG_INSTANCE_MESSAGE;
                 transaction.markForRollback(new RollbackCause(Reason.APPLICATION, reason));
                 LOG.warn("{} can only roll back: {}", transaction, reason);
             }

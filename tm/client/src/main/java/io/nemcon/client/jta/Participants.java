@@ -103,8 +103,8 @@ final class Participants {
     }
 
     /**
-     * Notes that a framework may hold changes that are not in a database yet; see {@link
-     * TransactionControl#holdChangesInMemory}.
+     * Notes that a framework may hold changes that are not in a database yet; see {@code
+     * TransactionControl.holdChangesInMemory}.
      */
     void markUnflushedChanges() {
         hasUnflushedChanges = true;

@@ -19,6 +19,9 @@ record RollbackCause(
             + " if two of them write the same row, the transaction waits for itself, and more time does not help."
             + " Let only one service, and one instance of it, write that row";
 
+    static final RollbackCause MARKED_BY_APPLICATION =
+            new RollbackCause(Reason.APPLICATION, "it was marked for rollback by the application");
+
     RollbackCause(Reason reason, String message) {
         this(reason, message, null);
     }

@@ -1,6 +1,7 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.context.Participant;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.ResourceName;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * common. Names alone are not enough, because the shards of a service share them. Thread-safe.
  */
 final class ServiceIdentity {
+
+    static final String WRONG_INSTANCE_MESSAGE =
+            "another instance of that service has work in the transaction, and the two would"
+                    + " not see each other's changes. Send all calls of a transaction to the same instance: use a load"
+                    + " balancer that Nemcon supports, or let your proxy hash on the header " + ServiceCall.ID_HEADER;
 
     /** The most resources that are hashed. The instances of a service have the same resources, so a few are enough. */
     private static final int RESOURCES_MAX = 8;

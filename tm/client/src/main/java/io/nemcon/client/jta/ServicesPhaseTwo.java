@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets the application wait until the services that joined its transaction have finished phase two. */
-record ServicesPhaseTwo(TransactionParts parts) {
+record ServicesPhaseTwo(GlobalTransaction transaction) {
 
     /**
      * The longest wait for the services. It equals the default time for which the outcome of a local branch is looked
@@ -38,7 +38,7 @@ record ServicesPhaseTwo(TransactionParts parts) {
                     "{} is decided, but not all services have confirmed within {} s that they have finished their branches{}."
                             + " The services or the recovery agents will finish them; until then, reads in those"
                             + " services may show the earlier state",
-                    parts.transaction(),
+                    transaction,
                     TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS),
                     progress.detail().isEmpty() ? "" : ": " + progress.detail());
         }
@@ -63,23 +63,23 @@ record ServicesPhaseTwo(TransactionParts parts) {
 
     /** Returns the last answer of the coordinator, when the services have finished or the time is over. */
     PhaseTwo.Progress awaitProgress() {
-        NemconTransaction transaction = parts.transaction();
-        Host host = parts.environment().host();
-        JoinRequests requests = parts.environment().sessions().joinRequests();
+        Host host = transaction.environment().host();
+        JoinRequests requests = transaction.environment().sessions().joinRequests();
         PhaseTwo.Wait request = new PhaseTwo.Wait(
-                transaction.gtrid(), transaction.outgoingCalls().participants().otherSessions());
+                transaction.gtrid(),
+                transaction.calls().outgoing().participants().otherSessions());
         long untilNanos = host.nanoTime() + TIMEOUT_NANOS;
         PhaseTwo.Progress last = new PhaseTwo.Progress(false, "", "");
         while (!last.over() && untilNanos - host.nanoTime() > 0 && !requests.isClosed()) {
             try {
-                last = parts.deadline().awaitUninterruptibly(requests.awaitPhaseTwo(request), untilNanos);
+                last = transaction.deadline().awaitUninterruptibly(requests.awaitPhaseTwo(request), untilNanos);
             } catch (ExecutionException failed) {
                 if (failed.getCause() instanceof GroupException known
                         && known.knowledge() == GroupException.Knowledge.REFUSED) {
                     warnThatWaitIsUnsupported(known);
                     return UNSUPPORTED;
                 }
-                parts.deadline().sleepUntil(host.nanoTime() + RETRY_NANOS);
+                transaction.deadline().sleepUntil(host.nanoTime() + RETRY_NANOS);
             } catch (TimeoutException timedOut) {
                 break;
             }
@@ -88,7 +88,7 @@ record ServicesPhaseTwo(TransactionParts parts) {
     }
 
     private void warnThatWaitIsUnsupported(GroupException refusal) {
-        if (parts.environment().warnings().isFirstOccurrence("phase two")) {
+        if (transaction.environment().warnings().isFirstOccurrence("phase two")) {
             LOG.warn(
                     "commit() does not wait for the services of a transaction, so a read right after it may miss their"
                             + " work. Upgrade the group's nodes to this client's Nemcon version: {}",

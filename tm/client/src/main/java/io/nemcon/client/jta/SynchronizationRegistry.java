@@ -20,30 +20,48 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public @Nullable Object getTransactionKey() {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         return current == null ? null : current.gtrid();
     }
 
     @Override
     public int getTransactionStatus() {
-        NemconTransaction current = threadTransactions.current();
-        return current == null ? Status.STATUS_NO_TRANSACTION : current.getStatus();
+        GlobalTransaction current = threadTransactions.current();
+        return current == null
+                ? Status.STATUS_NO_TRANSACTION
+                : current.lifecycle().status();
     }
 
     @Override
     public void putResource(Object key, @Nullable Object value) {
-        requireTransaction("to put a value into").putValue(Objects.requireNonNull(key, "key"), value);
+        GlobalTransaction current = requireTransaction("to put a value into");
+        if (!current.values().put(Objects.requireNonNull(key, "key"), value)) {
+            throw valuesClearedException(current);
+        }
     }
 
     @Override
     public @Nullable Object getResource(Object key) {
-        return requireTransaction("to get a value from").getValue(Objects.requireNonNull(key, "key"));
+        GlobalTransaction current = requireTransaction("to get a value from");
+        Objects.requireNonNull(key, "key");
+        if (current.values().isCleared()) {
+            throw valuesClearedException(current);
+        }
+        return current.values().get(key);
+    }
+
+    private static IllegalStateException valuesClearedException(GlobalTransaction transaction) {
+        RollbackCause cause = transaction.lifecycle().rollbackCause();
+        return new IllegalStateException(
+                transaction + " can no longer store values: " + (cause == null ? "it has ended" : cause.describe()));
     }
 
     @Override
     public void registerInterposedSynchronization(Synchronization synchronization) {
-        requireTransaction("to register a synchronization with")
-                .registerInterposed(Objects.requireNonNull(synchronization, "synchronization"));
+        GlobalTransaction current = requireTransaction("to register a synchronization with");
+        Objects.requireNonNull(synchronization, "synchronization");
+        current.lifecycle().requireOpen("a synchronization can't be registered"); // It may be marked for rollback.
+        current.synchronizations().add(synchronization, true);
     }
 
     @Override
@@ -53,11 +71,11 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public boolean getRollbackOnly() {
-        return requireTransaction("to check for rollback-only").isRollingBack();
+        return requireTransaction("to check for rollback-only").lifecycle().isRollingBack();
     }
 
-    private NemconTransaction requireTransaction(String purpose) {
-        NemconTransaction current = threadTransactions.current();
+    private GlobalTransaction requireTransaction(String purpose) {
+        GlobalTransaction current = threadTransactions.current();
         if (current == null) {
             throw NemconTransactionManager.noTransactionException(purpose);
         }

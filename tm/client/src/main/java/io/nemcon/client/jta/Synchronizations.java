@@ -40,11 +40,11 @@ final class Synchronizations {
      * Calls {@code beforeCompletion} on each synchronization, with the transaction associated with the calling thread.
      * If one throws, the transaction is marked for rollback and the others are not called.
      */
-    void runBeforeCompletion(NemconTransaction transaction, Lifecycle lifecycle, ThreadTransactions threads) {
+    void runBeforeCompletion(GlobalTransaction transaction, Lifecycle lifecycle, ThreadTransactions threads) {
         if (!anyRegistered) {
             return;
         }
-        NemconTransaction previous = threads.current();
+        GlobalTransaction previous = threads.current();
         try {
             while (lifecycle.rollbackCause() == null) { // A rollback-only transaction skips beforeCompletion.
                 Synchronization next = nextForBeforeCompletion();
@@ -75,7 +75,7 @@ final class Synchronizations {
      * Calls {@code afterCompletion} on every synchronization, even if some throw, which cannot change the outcome (JTA
      * 2.0, Synchronization).
      */
-    void runAfterCompletion(int status, NemconTransaction transaction) {
+    void runAfterCompletion(int status, GlobalTransaction transaction) {
         if (!anyRegistered) {
             return;
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits or rolls back a {@link NemconTransaction}. The implementation is {@link LocalTerminator} if the transaction
+ * Commits or rolls back a {@link GlobalTransaction}. The implementation is {@link LocalTerminator} if the transaction
  * began in this process, and {@link JoinedCommitDriver} if this process joined it.
  */
 interface Terminator {

@@ -22,12 +22,12 @@ record ThreadEnlister(
 
     @Override
     public @Nullable Branch enlist(ResourceName resource, BranchFactory factory) throws SQLException {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         String refusal = current == null ? threadTransactions.workRefusalReason() : null;
         if (refusal != null) {
             throw new SQLException(refusal, "25000");
         }
-        return current == null ? null : current.enlist(resource, factory);
+        return current == null ? null : current.work().enlist(resource, factory);
     }
 
     @Override
@@ -37,7 +37,7 @@ record ThreadEnlister(
 
     @Override
     public void beforeUnenlistedWrite(String resource) throws SQLException {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         if (current == null || current.isCompleted() || risks.writes().sparesOnlyDatabase()) {
             risks.writes().beforeWriteOutsideTransaction(resource);
             return;
@@ -50,7 +50,7 @@ record ThreadEnlister(
                             + " writes outside of its thread's transaction, because it was taken before that began, so the write would survive a rollback");
             risks.writes().beforeWriteOutsideTransaction(resource);
         } catch (SQLException refused) {
-            current.onRefusedWrite(refused);
+            current.work().onRefusedWrite(refused);
             throw refused;
         }
     }

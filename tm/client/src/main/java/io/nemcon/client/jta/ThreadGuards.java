@@ -33,7 +33,7 @@ final class ThreadGuards {
     }
 
     /** @param transaction the calling thread's, which has just begun */
-    void applyTo(NemconTransaction transaction) {
+    void applyTo(GlobalTransaction transaction) {
         List<Guard> own = guards.get();
         if (own == null) {
             return;

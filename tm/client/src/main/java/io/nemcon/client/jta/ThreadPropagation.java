@@ -44,7 +44,7 @@ final class ThreadPropagation implements Propagation {
     }
 
     /** The transactions that began in this process and were propagated, so that a service may call back in them. */
-    private final Map<Gtrid, NemconTransaction> propagatedTransactions = new ConcurrentHashMap<>();
+    private final Map<Gtrid, GlobalTransaction> propagatedTransactions = new ConcurrentHashMap<>();
 
     ThreadPropagation(Environment environment, JoinedTransactions joinedTransactions, Duration closeTimeout) {
         this.environment = environment;
@@ -55,12 +55,12 @@ final class ThreadPropagation implements Propagation {
 
     @Override
     public @Nullable TransactionContext current() {
-        NemconTransaction transaction = threadTransactions.current();
+        GlobalTransaction transaction = threadTransactions.current();
         if (transaction == null) {
             return null;
         }
-        TransactionContext context = transaction.propagate();
-        if (!(transaction instanceof JoinedTransaction)) {
+        TransactionContext context = transaction.calls().propagate();
+        if (!transaction.isJoined()) {
             propagatedTransactions.put(transaction.gtrid(), transaction);
         }
         return context;
@@ -68,16 +68,15 @@ final class ThreadPropagation implements Propagation {
 
     @Override
     public @Nullable ServiceCall beginCall() {
-        NemconTransaction transaction = threadTransactions.current();
+        GlobalTransaction transaction = threadTransactions.current();
         if (transaction == null) {
             return null;
         }
         TransactionContext context = require();
-        if (!(transaction instanceof JoinedTransaction)
-                && transaction.outgoingCalls().noteFirstCall()) {
+        if (!transaction.isJoined() && transaction.calls().outgoing().noteFirstCall()) {
             Admission.describeCaller(environment, transaction, context);
         }
-        return transaction.outgoingCalls().beginCall(context);
+        return transaction.calls().outgoing().beginCall(context);
     }
 
     @Override
@@ -108,7 +107,7 @@ final class ThreadPropagation implements Propagation {
         requireJoinKey(context);
         ServedCall before = servedCall.get();
         ThreadScope scope = enterTransaction(context, before == null ? ServedCall.UNNUMBERED : before, null);
-        if (scope.transaction().outgoingCalls().hasServedNumberedCall()) {
+        if (scope.transaction().calls().outgoing().hasServedNumberedCall()) {
             keepOtherInstancesOut(scope);
         }
         return scope;
@@ -155,7 +154,7 @@ final class ThreadPropagation implements Propagation {
             scope = admitCallAndEnterTransaction(call, served);
         }
         scope.setServedCall(call, known);
-        scope.transaction().setWrittenByUnnamedServices(writtenByUnnamedServices(others));
+        scope.transaction().calls().setWrittenByUnnamedServices(writtenByUnnamedServices(others));
         return asWatchedCall(scope);
     }
 
@@ -238,7 +237,7 @@ final class ThreadPropagation implements Propagation {
     }
 
     private void requireNoOtherTransaction(Gtrid gtrid) {
-        NemconTransaction current = threadTransactions.current();
+        GlobalTransaction current = threadTransactions.current();
         if (current != null && !current.gtrid().equals(gtrid)) {
             throw new IllegalStateException(
                     "the thread has " + current + ", so it can't join tx " + gtrid + ": suspend it first");
@@ -248,7 +247,7 @@ final class ThreadPropagation implements Propagation {
     /** @param admission null unless the leader has just admitted a numbered call */
     private ThreadScope enterTransaction(TransactionContext context, ServedCall served, @Nullable Admission admission) {
         requireNoOtherTransaction(context.gtrid());
-        NemconTransaction begunHere = propagatedTransactions.get(context.gtrid());
+        GlobalTransaction begunHere = propagatedTransactions.get(context.gtrid());
         if (begunHere == null) {
             JoinedCommitDriver driver = admission == null
                     ? joinedTransactions.enterTransaction(context)
@@ -258,18 +257,18 @@ final class ThreadPropagation implements Propagation {
         if (begunHere.isCompleted()) {
             throw new JoinRefusedException(JoinRefusedException.Kind.OVER, begunHere + " has already ended");
         }
-        if (context.joinKey() != begunHere.callContext().joinKey()) {
+        if (context.joinKey() != begunHere.calls().context().joinKey()) {
             throw JoinRefusals.wrongKey(context.gtrid());
         }
         if (admission != null) {
             admission.keepUntilCompleted(begunHere);
         }
-        begunHere.outgoingCalls().markCallbackServed();
+        begunHere.calls().outgoing().markCallbackServed();
         return openScope(context, begunHere, served, () -> {});
     }
 
     private ThreadScope openScope(
-            TransactionContext context, NemconTransaction transaction, ServedCall served, Runnable onClose) {
+            TransactionContext context, GlobalTransaction transaction, ServedCall served, Runnable onClose) {
         ServedCall before = servedCall.get();
         ThreadScope scope = new ThreadScope(threadTransactions, context, transaction, () -> {
             servedCall.set(before);
@@ -287,6 +286,6 @@ final class ThreadPropagation implements Propagation {
 
     /** Forgets completed transactions, so that they cannot be joined again. Called by a timer. */
     void tick() {
-        propagatedTransactions.values().removeIf(NemconTransaction::isCompleted);
+        propagatedTransactions.values().removeIf(GlobalTransaction::isCompleted);
     }
 }

@@ -28,9 +28,9 @@ final class ThreadScope implements JoinedScope {
     private final Thread thread = Thread.currentThread();
     private final ThreadTransactions threadTransactions;
     private final TransactionContext context;
-    private final NemconTransaction transaction;
+    private final GlobalTransaction transaction;
     private final Runnable onClose;
-    private final @Nullable NemconTransaction previousTransaction;
+    private final @Nullable GlobalTransaction previousTransaction;
     private final int previousTimeoutSeconds;
     private final Deque<Runnable> listenerCleanups = new ArrayDeque<>(1);
     private @Nullable NumberedCall call;
@@ -41,7 +41,7 @@ final class ThreadScope implements JoinedScope {
     ThreadScope(
             ThreadTransactions threadTransactions,
             TransactionContext context,
-            NemconTransaction transaction,
+            GlobalTransaction transaction,
             Runnable onClose) {
         this.threadTransactions = threadTransactions;
         this.context = context;
@@ -60,7 +60,7 @@ final class ThreadScope implements JoinedScope {
         if (previousTransaction == transaction) {
             return;
         }
-        transaction.joinCount().incrementAndGet();
+        transaction.calls().countJoin();
         try {
             listeners.forEach(listener -> listenerCleanups.push(listener.joined()));
         } catch (Throwable failed) {
@@ -77,8 +77,8 @@ final class ThreadScope implements JoinedScope {
     /** Sets the incoming call that this scope serves, with the participants that the caller knows of. */
     void setServedCall(NumberedCall served, List<Participant> participants) {
         call = served;
-        changedNothing = transaction.writeCounts().watchPlainReads();
-        transaction.outgoingCalls().onIncomingCall(participants);
+        changedNothing = transaction.work().writeCounts().watchPlainReads();
+        transaction.calls().outgoing().onIncomingCall(participants);
     }
 
     @Override
@@ -88,18 +88,20 @@ final class ThreadScope implements JoinedScope {
                 : new Receipt(
                         call.number(),
                         Receipt.Kind.JOINED,
-                        transaction.outgoingCalls().participants().all(Set.of()),
+                        transaction.calls().outgoing().participants().all(Set.of()),
                         changedNothing.getAsBoolean());
     }
 
     @Override
     public void setRollbackOnly(String failed, Throwable failure) {
-        transaction.markRollbackOnlyOrThrow(
-                Lifecycle.RollbackMark.BY_APPLICATION,
-                new RollbackCause(Reason.APPLICATION, failed + " failed: " + failure, failure));
+        transaction
+                .lifecycle()
+                .markRollbackOnlyOrThrow(
+                        new RollbackCause(Reason.APPLICATION, failed + " failed: " + failure, failure),
+                        Lifecycle.RollbackMark.BY_APPLICATION);
     }
 
-    NemconTransaction transaction() {
+    GlobalTransaction transaction() {
         return transaction;
     }
 
@@ -137,7 +139,7 @@ final class ThreadScope implements JoinedScope {
         try {
             listenerCleanups.forEach(Runnable::run);
             if (call != null) {
-                transaction.outgoingCalls().reportSharedDatabases();
+                transaction.calls().outgoing().reportSharedDatabases();
             }
         } catch (Throwable failed) {
             transaction.markForRollback(
@@ -148,7 +150,7 @@ final class ThreadScope implements JoinedScope {
         }
     }
 
-    private void dissociateOrRollBackLeaked(@Nullable NemconTransaction current) {
+    private void dissociateOrRollBackLeaked(@Nullable GlobalTransaction current) {
         if (current == transaction) {
             if (previousTransaction != transaction) {
                 transaction.dissociateThread();
@@ -156,7 +158,7 @@ final class ThreadScope implements JoinedScope {
         } else if (current != null && current != previousTransaction) {
             LOG.warn("{} was begun while the thread was in {}, and left open; it is rolled back", current, transaction);
             try {
-                current.rollback();
+                current.jta().rollback();
             } catch (SystemException | IllegalStateException failure) {
                 LOG.warn("{} was left open, and could not be rolled back", current, failure);
             }

@@ -15,7 +15,7 @@ final class ThreadTransactions {
      * transactions, so that a container's thread does not retain the application's class loader.
      */
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable NemconTransaction> transactions = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable GlobalTransaction> transactions = new ThreadLocal<>();
 
     /** Each thread's transaction timeout; null or 0 for the default. */
     @SuppressWarnings("ThreadLocalUsage")
@@ -41,7 +41,7 @@ final class ThreadTransactions {
     }
 
     private @Nullable OpenTransaction currentOpenTransaction() {
-        NemconTransaction transaction = current();
+        GlobalTransaction transaction = current();
         return transaction == null || transaction.isCompleted() ? null : new OpenTransactionAdapter(transaction);
     }
 
@@ -50,8 +50,8 @@ final class ThreadTransactions {
      * received is dissociated first.
      */
     @Nullable
-    NemconTransaction current() {
-        NemconTransaction transaction = transactions.get();
+    GlobalTransaction current() {
+        GlobalTransaction transaction = transactions.get();
         if (transaction != null && transaction.isResultDelivered()) {
             transaction.metrics().left();
             transactions.set(null);
@@ -69,8 +69,8 @@ final class ThreadTransactions {
     }
 
     /** Sets the calling thread's transaction; null for none. */
-    void setCurrent(@Nullable NemconTransaction transaction) {
-        NemconTransaction previous = transactions.get();
+    void setCurrent(@Nullable GlobalTransaction transaction) {
+        GlobalTransaction previous = transactions.get();
         transactions.set(transaction);
         if (previous != transaction) {
             notifyMetricsOfSwitch(previous, transaction);
@@ -85,7 +85,7 @@ final class ThreadTransactions {
      * Associates the transaction with the calling thread while a synchronization runs. That is needed if the thread has
      * another transaction or none, or if a synchronization has suspended it (JTA 2.0, 3.3.2).
      */
-    void associateTemporarily(NemconTransaction transaction) {
+    void associateTemporarily(GlobalTransaction transaction) {
         if (current() != transaction) {
             setCurrent(transaction);
             transaction.associateThread();
@@ -93,7 +93,7 @@ final class ThreadTransactions {
     }
 
     /** Restores the transaction, or null, that the calling thread had before {@link #associateTemporarily}. */
-    void restoreAssociation(NemconTransaction temporary, @Nullable NemconTransaction before) {
+    void restoreAssociation(GlobalTransaction temporary, @Nullable GlobalTransaction before) {
         if (before != temporary) {
             if (current() == temporary) {
                 temporary.dissociateThread();
@@ -103,7 +103,7 @@ final class ThreadTransactions {
     }
 
     private static void notifyMetricsOfSwitch(
-            @Nullable NemconTransaction previous, @Nullable NemconTransaction entered) {
+            @Nullable GlobalTransaction previous, @Nullable GlobalTransaction entered) {
         if (previous != null) {
             previous.metrics().left();
         }
@@ -131,7 +131,7 @@ final class ThreadTransactions {
     }
 
     /** Adapts a transaction to the interface that distributed locks use. */
-    private record OpenTransactionAdapter(NemconTransaction transaction) implements OpenTransaction {
+    private record OpenTransactionAdapter(GlobalTransaction transaction) implements OpenTransaction {
 
         @Override
         public Gtrid gtrid() {
@@ -145,12 +145,12 @@ final class ThreadTransactions {
 
         @Override
         public void checkMayDependOnThreadLock() {
-            transaction.checkMayDependOnThreadLock();
+            transaction.coordination().checkMayDependOnThreadLock();
         }
 
         @Override
         public void checkReadsAreFresh(LockWant want) {
-            transaction.checkNoSnapshotBeforeLock(want);
+            transaction.coordination().checkNoSnapshotBeforeLock(want);
         }
 
         @Override

@@ -1,27 +1,11 @@
 package io.nemcon.client.jta;
 
-import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchSettings;
-import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Transaction;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.SQLTransactionRollbackException;
-import java.sql.Savepoint;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a framework's transaction manager needs of a transaction, and Jakarta Transactions lacks: an isolation level, a
@@ -31,45 +15,24 @@ import org.slf4j.LoggerFactory;
  */
 public final class TransactionControl {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionControl.class);
-
-    /** The maximum number of savepoints that may be open in one transaction at the same time. */
-    static final int SAVEPOINTS_MAX = 1_000;
-
     /** A savepoint of the transaction, which consists of one JDBC savepoint in each branch. */
     public static final class Point {
-        private final Map<JdbcBranch, Savepoint> savepointsByBranch = new LinkedHashMap<>();
 
-        /** The idle periods in which the branches of XAResources were when the savepoint was set. */
-        private final Map<XaBranch, OptionalInt> idlePeriods = new HashMap<>();
+        private final Savepoints.Point point;
 
-        /** How often the transaction was rolled back to here. Guarded by the lock, like the next field. */
-        private int rollbacks;
-
-        /** Names work since the savepoint that it can't undo; null if there is none. */
-        private @Nullable String lastingWork;
-
-        private Point() {}
+        private Point(Savepoints.Point point) {
+            this.point = point;
+        }
     }
 
-    private final NemconTransaction transaction;
+    private final GlobalTransaction transaction;
     private final Lifecycle lifecycle;
-    private final BranchList branches;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final TransactionWork work;
 
-    /** The open savepoints, oldest first. Guarded by the lock. */
-    private final List<Point> openSavepoints = new ArrayList<>(0);
-
-    private volatile BranchSettings settings = BranchSettings.DEFAULTS;
-    private volatile boolean hasFailedCall;
-
-    /** The isolation levels that running methods have asked for. */
-    private final List<Integer> requiredLevels = new CopyOnWriteArrayList<>();
-
-    TransactionControl(NemconTransaction transaction, Lifecycle lifecycle, BranchList branches) {
+    TransactionControl(GlobalTransaction transaction) {
         this.transaction = transaction;
-        this.lifecycle = lifecycle;
-        this.branches = branches;
+        this.lifecycle = transaction.lifecycle();
+        this.work = transaction.work();
     }
 
     /**
@@ -89,13 +52,13 @@ public final class TransactionControl {
      * transaction does. Call it before the first connection is taken.
      */
     public void configure(BranchSettings wanted) {
-        settings = wanted;
+        work.requestedSettings().configure(wanted);
         lifecycle.allowWorkWhenRollbackOnly();
     }
 
     /** Returns how the next branch will begin. */
     public BranchSettings settings() {
-        return settings;
+        return work.requestedSettings().configured();
     }
 
     /**
@@ -105,26 +68,13 @@ public final class TransactionControl {
      * @return what to run, once, when the method has ended
      */
     public Runnable requireIsolation(int level) {
-        transaction.releaseIdleConnections();
-        requiredLevels.add(level);
-        return () -> requiredLevels.remove(Integer.valueOf(level));
-    }
-
-    int requiredIsolation() {
-        return requiredLevels.isEmpty()
-                ? BranchSettings.DEFAULT_ISOLATION
-                : requiredLevels.stream().reduce(BranchSettings.DEFAULT_ISOLATION, Math::max);
-    }
-
-    BranchSettings settingsOfNextBranch() {
-        BranchSettings configured = settings;
-        int required = requiredIsolation();
-        return required > configured.isolation() ? new BranchSettings(required, configured.readOnly()) : configured;
+        transaction.terminator().releaseIdleConnections();
+        return work.requestedSettings().requireIsolation(level);
     }
 
     /** Whether any resource of this process takes part in the transaction. */
     public boolean hasBranches() {
-        return !branches.all().isEmpty();
+        return !transaction.branches().all().isEmpty();
     }
 
     /** Whether the transaction has been stopped by its timeout. */
@@ -140,12 +90,12 @@ public final class TransactionControl {
 
     /** Whether the transaction is marked for rollback only because the application asked for that. */
     public boolean isMarkedByApplication() {
-        return lifecycle.isRollbackOnlyByApplication() && !hasFailedCall;
+        return lifecycle.isRollbackOnlyByApplication() && !transaction.calls().hasFailedCall();
     }
 
     /** Marks the transaction for rollback. If a savepoint is open, a rollback to it removes the mark. */
     public void setRollbackOnlyUntilSavepoint() {
-        setRollbackOnlyUntilSavepoint("it was marked for rollback by the application");
+        setRollbackOnlyUntilSavepoint(RollbackCause.MARKED_BY_APPLICATION.message());
     }
 
     /**
@@ -172,23 +122,12 @@ public final class TransactionControl {
      * @throws IllegalStateException if its commit has begun
      */
     public void setRollbackOnlyAfterFailedCall(String reason) {
-        transaction.markRollbackOnlyOrThrow(
-                Lifecycle.RollbackMark.BY_APPLICATION, new RollbackCause(Reason.APPLICATION, reason));
-        hasFailedCall = true;
+        transaction.calls().onFailedCall(reason);
     }
 
     /** Like {@link #setRollbackOnlyUntilSavepoint()}, with a reason that is reported to the committing process. */
     public void setRollbackOnlyUntilSavepoint(String reason) {
-        lock.lock();
-        try {
-            transaction.markRollbackOnlyOrThrow(
-                    openSavepoints.isEmpty()
-                            ? Lifecycle.RollbackMark.BY_APPLICATION
-                            : Lifecycle.RollbackMark.UNTIL_SAVEPOINT_ROLLBACK,
-                    new RollbackCause(Reason.APPLICATION, reason));
-        } finally {
-            lock.unlock();
-        }
+        work.savepoints().setRollbackOnlyUntilSavepoint(reason);
     }
 
     /**
@@ -196,7 +135,7 @@ public final class TransactionControl {
      * rows that a framework has cached may be out of date.
      */
     public int joinCount() {
-        return transaction.joinCount().get();
+        return transaction.calls().joinCount();
     }
 
     /**
@@ -204,7 +143,7 @@ public final class TransactionControl {
      * incoming call may then come from that service.
      */
     public boolean awaitsService() {
-        return transaction.outgoingCalls().hasUnansweredCall();
+        return transaction.calls().outgoing().hasUnansweredCall();
     }
 
     /**
@@ -212,8 +151,8 @@ public final class TransactionControl {
      * Other instances of this service then refuse the transaction's calls, as they do after a write.
      */
     public void holdChangesInMemory() {
-        transaction.outgoingCalls().participants().markUnflushedChanges();
-        transaction.onPossibleWrite(true);
+        transaction.calls().outgoing().participants().markUnflushedChanges();
+        work.onPossibleWrite(true);
     }
 
     /**
@@ -221,12 +160,12 @@ public final class TransactionControl {
      * calls. The test may ask the databases. It sees the writes of a query's functions only while calls are served.
      */
     public BooleanSupplier watchWrites() {
-        return transaction.writeCounts().watch();
+        return work.writeCounts().watch();
     }
 
     /** Whether another process began the transaction. */
     public boolean isJoined() {
-        return transaction instanceof JoinedTransaction;
+        return transaction.isJoined();
     }
 
     /**
@@ -235,47 +174,7 @@ public final class TransactionControl {
      * @throws SQLException if the transaction is marked for rollback, or a database refuses
      */
     public Point setSavepoint() throws SQLException {
-        lock.lock();
-        try {
-            if (lifecycle.isRollingBack()) {
-                throw new SQLException(transaction + " is marked for rollback, so no savepoint can be set", "25000");
-            }
-            if (openSavepoints.size() >= SAVEPOINTS_MAX) {
-                throw new SQLException(
-                        transaction + ": limit savepointsMax of " + SAVEPOINTS_MAX + " reached", "54000");
-            }
-            Point point = new Point();
-            for (Enlistment enlisted : branches.all()) {
-                setSavepointInBranch(point, enlisted.branch());
-                if (enlisted.branch() instanceof XaBranch xa) {
-                    point.idlePeriods.put(xa, xa.idlePeriod());
-                }
-            }
-            openSavepoints.add(point);
-            return point;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Sets the open savepoints in a new branch. Called before the application gets a connection of that branch. */
-    void onBranchEnlisted(Branch branch) throws SQLException {
-        lock.lock();
-        try {
-            for (Point point : openSavepoints) {
-                setSavepointInBranch(point, branch);
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private static void setSavepointInBranch(Point point, Branch branch) throws SQLException {
-        if (branch instanceof JdbcBranch jdbc && !point.savepointsByBranch.containsKey(jdbc)) {
-            try (Connection connection = jdbc.newHandle()) {
-                point.savepointsByBranch.put(jdbc, connection.setSavepoint());
-            }
-        }
+        return new Point(work.savepoints().setSavepoint());
     }
 
     /**
@@ -285,50 +184,7 @@ public final class TransactionControl {
      * @return what to run, on any thread, if the work has had an effect
      */
     public Runnable beginWorkBeyondSavepoints(String work) {
-        Map<Point, Integer> rollbacksBefore = new HashMap<>();
-        lock.lock();
-        try {
-            openSavepoints.forEach(point -> rollbacksBefore.put(point, point.rollbacks));
-        } finally {
-            lock.unlock();
-        }
-        return () -> {
-            transaction.onPossibleWrite(true);
-            rollbacksBefore.forEach((point, rollbacks) -> noteLastingWork(point, rollbacks, work));
-        };
-    }
-
-    /** The reply to an asynchronous call may arrive only after the rollback to the savepoint. */
-    private void noteLastingWork(Point point, int rollbacksBefore, String work) {
-        lock.lock();
-        try {
-            point.lastingWork = work;
-            if (point.rollbacks != rollbacksBefore) {
-                markRollbackOnlyIfWorkLasts(point);
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** An XAResource may have worked unless it has been delisted ever since the savepoint. */
-    private void noteHiddenWork(Point point) {
-        for (Enlistment enlisted : branches.all()) {
-            if (enlisted.branch() instanceof XaBranch xa && xa.hidesItsWork()) {
-                OptionalInt now = xa.idlePeriod();
-                if (now.isEmpty() || !now.equals(point.idlePeriods.get(xa))) {
-                    point.lastingWork = "the work of the XAResource " + xa.name();
-                }
-            }
-        }
-    }
-
-    private void markRollbackOnlyIfWorkLasts(Point point) {
-        if (point.lastingWork != null) {
-            String reason = "a savepoint, such as that of a NESTED transaction, can't undo " + point.lastingWork;
-            LOG.warn("{} can only roll back: {}", transaction, reason);
-            lifecycle.markRollbackOnly(new RollbackCause(Reason.APPLICATION, reason));
-        }
+        return transaction.work().savepoints().beginWorkBeyondSavepoints(work);
     }
 
     /**
@@ -339,74 +195,11 @@ public final class TransactionControl {
      * @throws SQLException if that fails in any branch. The whole transaction can then only roll back
      */
     public void rollbackTo(Point point) throws SQLException {
-        lock.lock();
-        try {
-            openSavepoints.subList(indexOf(point) + 1, openSavepoints.size()).clear();
-            for (Map.Entry<JdbcBranch, Savepoint> entry : point.savepointsByBranch.entrySet()) {
-                rollbackTo(entry.getKey(), entry.getValue());
-            }
-            lifecycle.clearMarkAfterSavepointRollback();
-            point.rollbacks++;
-            noteHiddenWork(point);
-            markRollbackOnlyIfWorkLasts(point);
-        } catch (SQLException | RuntimeException failed) {
-            lifecycle.markRollbackOnly(
-                    new RollbackCause(Reason.APPLICATION, "its rollback to a savepoint failed", failed));
-            throw failed;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * Rolls one branch back to a savepoint. If a deadlock has destroyed the savepoint, the caller gets the deadlock
-     * error, so that it can retry the transaction.
-     */
-    private static void rollbackTo(JdbcBranch branch, Savepoint savepoint) throws SQLException {
-        SQLException earlier = branch.failure();
-        try (Connection connection = branch.newHandle()) {
-            connection.rollback(savepoint);
-        } catch (SQLException failed) {
-            if (earlier == null || !String.valueOf(earlier.getSQLState()).startsWith("40")) {
-                throw failed;
-            }
-            SQLException lost = new SQLTransactionRollbackException(
-                    "the savepoint is gone, because the database has rolled back the whole branch: "
-                            + earlier.getMessage(),
-                    earlier.getSQLState(),
-                    earlier.getErrorCode(),
-                    earlier);
-            lost.addSuppressed(failed);
-            throw lost;
-        }
+        work.savepoints().rollbackTo(point.point);
     }
 
     /** Releases the savepoint and all later ones, without undoing any work. */
     public void release(Point point) throws SQLException {
-        lock.lock();
-        try {
-            openSavepoints.subList(indexOf(point), openSavepoints.size()).clear();
-            for (Map.Entry<JdbcBranch, Savepoint> entry : point.savepointsByBranch.entrySet()) {
-                release(entry.getKey(), entry.getValue());
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private static void release(JdbcBranch branch, Savepoint savepoint) throws SQLException {
-        try (Connection connection = branch.newHandle()) {
-            connection.releaseSavepoint(savepoint);
-        } catch (SQLFeatureNotSupportedException unsupported) {
-            // Some databases release savepoints only when the transaction completes.
-        }
-    }
-
-    private int indexOf(Point point) throws SQLException {
-        int index = openSavepoints.indexOf(point);
-        if (index < 0) {
-            throw new SQLException("this savepoint is not open in " + transaction, "3B001");
-        }
-        return index;
+        work.savepoints().release(point.point);
     }
 }

@@ -7,7 +7,6 @@ import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.client.session.LockClaims;
 import io.nemcon.client.session.TransactionSlot;
-import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockWant;
@@ -39,14 +38,14 @@ final class TransactionLocks {
     /** The locks that the transaction depended on when its commit began. */
     private volatile List<LockClaim> locksAtCommit = List.of();
 
-    TransactionLocks(TransactionSlot slot, TransactionParts parts) {
-        this.host = parts.environment().host();
-        this.claims = parts.environment().sessions().claims();
+    TransactionLocks(TransactionSlot slot, GlobalTransaction transaction) {
+        this.host = transaction.environment().host();
+        this.claims = transaction.environment().sessions().claims();
         this.slot = slot;
-        this.deadline = parts.deadline();
-        this.branches = parts.branches();
-        this.threadLocks = parts.environment().threadLocks();
-        this.waits = parts.transaction().lockWaits();
+        this.deadline = transaction.deadline();
+        this.branches = transaction.branches();
+        this.threadLocks = transaction.environment().threadLocks();
+        this.waits = transaction.lockWaits();
     }
 
     /**
@@ -60,7 +59,7 @@ final class TransactionLocks {
             return true;
         }
         claims.requireAllowed();
-        refuseIfSnapshotTaken(slot.gtrid(), branches, missing);
+        branches.checkNoSnapshotBeforeLock(missing);
         LocalModeLocks.checkBeforeLock(slot.gtrid(), branches.all());
         if (currentLocks().size() >= CommandCodec.TOKENS_MAX) {
             throw new LockException(
@@ -112,20 +111,6 @@ final class TransactionLocks {
             }
         }
         return false;
-    }
-
-    /** Refuses a lock if a branch reads from a snapshot, which may lack the changes of the lock's previous holder. */
-    static void refuseIfSnapshotTaken(Gtrid gtrid, BranchList branches, List<LockWant> wants) {
-        for (Enlistment branch : branches.all()) {
-            if (branch.hasSnapshot()) {
-                throw new LockException(
-                        LockException.Kind.TOO_LATE,
-                        "tx " + gtrid + ": lock " + wants.get(0).lock() + " is requested too late: "
-                                + branch.describe()
-                                + " already uses a snapshot (REPEATABLE READ or above), so it may read rows as they"
-                                + " were before the lock; lock first, then use the connection");
-            }
-        }
     }
 
     private String tooManyLocksMessage() {

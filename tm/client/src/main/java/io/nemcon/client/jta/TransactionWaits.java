@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionWaits {
 
-    private final TransactionParts parts;
+    private final GlobalTransaction transaction;
 
     /** When the transaction's latest statement or lock request began. */
     private volatile long lastOperationStartNanos;
@@ -40,34 +40,34 @@ final class TransactionWaits {
     private volatile @Nullable LockClaim lastLockRequest;
     private volatile boolean deadlockVictim;
 
-    TransactionWaits(TransactionParts parts) {
-        this.parts = parts;
-        this.lastOperationStartNanos = parts.deadline().startedAtNanos();
+    TransactionWaits(GlobalTransaction transaction) {
+        this.transaction = transaction;
+        this.lastOperationStartNanos = transaction.deadline().startedAtNanos();
     }
 
     Gtrid gtrid() {
-        return parts.transaction().gtrid();
+        return transaction.gtrid();
     }
 
     /** Called by the thread that is about to run a statement. */
     void onStatementStart(long nowNanos) {
         lastOperationStartNanos = nowNanos;
-        List<LockClaim> held = parts.environment().threadLocks().ofThisThread();
-        if (!held.isEmpty() && parts.environment().threadTransactions().current() == parts.transaction()) {
+        List<LockClaim> held = transaction.environment().threadLocks().ofThisThread();
+        if (!held.isEmpty() && transaction.environment().threadTransactions().current() == transaction) {
             threadLocks = held;
         }
     }
 
     /** Called by the thread that is about to wait for these locks. Returns its argument. */
     LockClaim onLockRequest(LockClaim claim) {
-        onStatementStart(parts.environment().host().nanoTime());
+        onStatementStart(transaction.environment().host().nanoTime());
         lastLockRequest = claim;
         return claim;
     }
 
     /** Whether the transaction can still be part of a deadlock. */
     boolean isOpen() {
-        return !deadlockVictim && !parts.transaction().isCompleted();
+        return !deadlockVictim && !transaction.isCompleted();
     }
 
     /** Whether the transaction's latest statement or lock request began no later than the given time. */
@@ -81,8 +81,8 @@ final class TransactionWaits {
      */
     boolean mayBeWaiting() {
         return awaitedLocks() != null
-                || parts.branches().opening() != null
-                || parts.branches().all().stream()
+                || transaction.branches().opening() != null
+                || transaction.branches().all().stream()
                         .anyMatch(branch -> branch.isDatabaseCallRunning() && branch.serverConnection() != null);
     }
 
@@ -92,11 +92,13 @@ final class TransactionWaits {
     }
 
     boolean hasConnectionOf(BranchFactory pool) {
-        return parts.branches().all().stream().anyMatch(branch -> branch.hasConnectionOf(pool));
+        return transaction.branches().all().stream().anyMatch(branch -> branch.hasConnectionOf(pool));
     }
 
     Stream<ServerConnection> connections() {
-        return parts.branches().all().stream().map(Enlistment::serverConnection).filter(Objects::nonNull);
+        return transaction.branches().all().stream()
+                .map(Enlistment::serverConnection)
+                .filter(Objects::nonNull);
     }
 
     /**
@@ -111,12 +113,12 @@ final class TransactionWaits {
             long cutoffNanos,
             Function<LockWaitSource, @Nullable ServerWaits> answers,
             Function<BranchFactory, List<Gtrid>> poolHolders) {
-        long nowNanos = parts.environment().host().nanoTime();
+        long nowNanos = transaction.environment().host().nanoTime();
         long started = lastOperationStartNanos;
         boolean overdue = cutoffNanos - started >= 0;
         List<LockHolder> holds = new ArrayList<>();
         List<WaitReport.Wait> waits = new ArrayList<>();
-        for (Enlistment branch : parts.branches().all()) {
+        for (Enlistment branch : transaction.branches().all()) {
             ServerConnection connection = branch.serverConnection();
             ServerWaits server = connection == null ? null : answers.apply(connection.source());
             if (connection == null || server == null || server.started() != connection.serverStarted()) {
@@ -128,7 +130,7 @@ final class TransactionWaits {
                 waits.add(new WaitReport.RowWait(started, branch.resource(), toMillis(nowNanos - started), blockers));
             }
         }
-        BranchList.Opening opening = parts.branches().opening();
+        BranchList.Opening opening = transaction.branches().opening();
         if (overdue && opening != null) {
             List<Gtrid> holders = poolHolders.apply(opening.factory());
             if (!holders.isEmpty() && !holders.contains(gtrid())) {
@@ -139,12 +141,12 @@ final class TransactionWaits {
         if (overdue && awaited != null && awaited.sessionId().equals(session)) {
             waits.add(new WaitReport.LockWait(awaited.requestNumber()));
         }
-        Stream.concat(threadLocks.stream(), parts.environment().threadLocks().keptBy(gtrid()).stream())
+        Stream.concat(threadLocks.stream(), transaction.environment().threadLocks().keptBy(gtrid()).stream())
                 .filter(claim -> claim.isHeld() && claim.sessionId().equals(session))
                 .distinct()
                 .forEach(claim -> holds.add(new LockHolder.Claim(session, claim.requestNumber())));
-        long ageMs = toMillis(nowNanos - parts.deadline().startedAtNanos());
-        return new WaitReport.Part(gtrid(), ageMs, !parts.lifecycle().isOpen(), holds, waits);
+        long ageMs = toMillis(nowNanos - transaction.deadline().startedAtNanos());
+        return new WaitReport.Part(gtrid(), ageMs, !transaction.lifecycle().isOpen(), holds, waits);
     }
 
     private static long toMillis(long nanos) {
@@ -156,7 +158,7 @@ final class TransactionWaits {
      * started. Never blocks.
      */
     boolean rollBackAsynchronously(RollbackCause reason) {
-        return parts.transaction().rollBackAsynchronously(reason);
+        return transaction.terminator().rollBackAsynchronously(reason);
     }
 
     /**

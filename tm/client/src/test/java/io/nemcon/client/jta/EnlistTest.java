@@ -101,7 +101,7 @@ class EnlistTest {
         fixture.enlist(
                 new FakeBranch("orders").onOnePhaseCommit(() -> {
                     try {
-                        transaction.enlist(new ResourceName("late"), late);
+                        transaction.global().work().enlist(new ResourceName("late"), late);
                     } catch (SQLException refused) {
                         thrown.add(refused);
                     }

@@ -61,7 +61,7 @@ class ErrorMessageAdviceTest {
         assertThatThrownBy(manager::begin)
                 .isInstanceOf(NotSupportedException.class)
                 .hasMessageContaining("end it first, or suspend() it");
-        Awaitility.await().until(transaction::isCompleted);
+        Awaitility.await().until(transaction.global()::isCompleted);
         assertThatThrownBy(manager::commit)
                 .hasMessageContaining("for more time call setTransactionTimeout before begin");
     }

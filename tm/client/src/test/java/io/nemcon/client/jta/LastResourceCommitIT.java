@@ -316,7 +316,7 @@ class LastResourceCommitIT {
     void propagatedTransactionUsesTwoPhaseCommitInsteadOfLastResource() throws Exception {
         commitWithStockAsLastResource();
         manager.begin();
-        fixture.currentTransaction().propagate();
+        fixture.currentTransaction().global().calls().propagate();
         fixture.enlist("orders");
         FakeBranch stock = fixture.enlist(new FakeBranch("stock").asLastResource(), "stock");
         manager.commit();

@@ -113,7 +113,7 @@ class RegistryTest {
         manager.commit();
 
         assertThat(seen).containsExactly("v", "v");
-        assertThatThrownBy(() -> transaction.getValue("k")).isInstanceOf(IllegalStateException.class);
+        assertThat(areValuesCleared(transaction)).isTrue();
     }
 
     @Test
@@ -140,12 +140,7 @@ class RegistryTest {
     }
 
     private static boolean areValuesCleared(NemconTransaction transaction) {
-        try {
-            transaction.getValue("k");
-            return false;
-        } catch (IllegalStateException gone) {
-            return true;
-        }
+        return transaction.global().values().isCleared();
     }
 
     @Test

@@ -94,7 +94,7 @@ class TimeoutTest {
         FakeBranch orders = fixture.enlist("orders");
         NemconTransaction transaction = (NemconTransaction) manager.suspend();
         orders.awaitCall("release");
-        Awaitility.await().until(transaction::isCompleted);
+        Awaitility.await().until(transaction.global()::isCompleted);
         manager.resume(transaction);
 
         assertThatThrownBy(manager::commit)
@@ -330,7 +330,7 @@ class TimeoutTest {
         manager.begin();
         NemconTransaction transaction = fixture.currentTransaction();
         FakeBranch late =
-                new FakeBranch("orders").onOpen(() -> Awaitility.await().until(transaction::isCompleted));
+                new FakeBranch("orders").onOpen(() -> Awaitility.await().until(transaction.global()::isCompleted));
 
         assertThatThrownBy(() -> fixture.enlist(late, "orders"))
                 .isInstanceOf(SQLException.class)

@@ -55,7 +55,7 @@ public final class JoinBugs {
                         PrepareDespiteRunningCallsAdvice.class),
                 new WeavePoint(JTA_PACKAGE + "JoinedCommitDriver", "onTimeout", 0, AbortPreparedOnTimeoutAdvice.class),
                 new WeavePoint(JTA_PACKAGE + "JoinedTransactions", "sendVote", 1, MutateVoteAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "NemconTransaction", "isPropagated", 0, HidePropagationAdvice.class),
+                new WeavePoint(JTA_PACKAGE + "ServiceCalls", "isPropagated", 0, HidePropagationAdvice.class),
                 new WeavePoint(
                         "io.nemcon.client.session.DecideUntilKnown", "onResult", 1, TreatPendingAsAbortedAdvice.class));
     }
