@@ -23,6 +23,11 @@ import org.mariadb.jdbc.export.SslMode;
 /** Checks whether a MariaDB or MySQL server can take part in transactions. Changes nothing there. Used once, by one thread. */
 final class InnoDbFacts {
 
+    /** The limit of a database in which a read may write. */
+    static final String READS_ARE_PREPARED =
+            "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
+                    + " so read-only transactions are prepared too.";
+
     private final AdapterSettings settings;
     private final List<Finding> findings = new ArrayList<>();
     private String product = "";

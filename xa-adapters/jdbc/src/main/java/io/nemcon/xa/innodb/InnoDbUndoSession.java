@@ -2,7 +2,7 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
+import io.nemcon.xa.innodb.undo.BranchProcedures;
 import io.nemcon.xa.innodb.undo.ServerKind;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
@@ -225,11 +225,11 @@ final class InnoDbUndoSession implements UndoSession {
     }
 
     private void requireNoEffect(SQLException error) throws SQLException {
-        if (InnoDbErrors.is(error, InnoDbUndoSchema.NOT_CAPTURED)) {
+        if (InnoDbErrors.is(error, BranchProcedures.NOT_CAPTURED)) {
             // The driver may have repeated the vote in a new session, while the first one is still committing.
             throw error;
         }
-        if (InnoDbErrors.is(error, InnoDbUndoSchema.UNDONE_BEFORE)) {
+        if (InnoDbErrors.is(error, BranchProcedures.UNDONE_BEFORE)) {
             return; // The row that is there was not written by this vote.
         }
         UndoSession.requireNoVote(log.stateOf(connection, id));

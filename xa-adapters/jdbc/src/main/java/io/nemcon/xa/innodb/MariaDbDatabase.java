@@ -26,10 +26,6 @@ import java.util.Objects;
  */
 final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
-    static final String READS_ARE_PREPARED =
-            "Some views call stored functions, or this user may not see their definitions. Such a view could write,"
-                    + " so read-only transactions are prepared too.";
-
     private final AdapterSettings settings;
     private final WitnessTable table;
     private final boolean readsMayWrite;
@@ -160,6 +156,6 @@ final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, Dat
 
     @Override
     public String limits() {
-        return readsMayWrite ? READS_ARE_PREPARED : "";
+        return readsMayWrite ? InnoDbFacts.READS_ARE_PREPARED : "";
     }
 }

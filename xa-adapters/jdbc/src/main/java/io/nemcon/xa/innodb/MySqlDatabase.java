@@ -24,7 +24,7 @@ import java.sql.SQLException;
 
 /**
  * A MySQL database in two-phase mode. It shares connections, checks and the tracking of work with
- * {@link MariaDbDatabase}. It differs in that MySQL has no compound statements, lets any session finish a prepared
+ * MariaDB. It differs in that MySQL has no compound statements, lets any session finish a prepared
  * branch, and keeps its commit markers in the table of {@link WitnessRows}. Thread-safe.
  */
 final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
@@ -136,7 +136,7 @@ final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, Datab
 
     @Override
     public String limits() {
-        return readsMayWrite ? NO_TEMPORARY_TABLES + " " + MariaDbDatabase.READS_ARE_PREPARED : NO_TEMPORARY_TABLES;
+        return readsMayWrite ? NO_TEMPORARY_TABLES + " " + InnoDbFacts.READS_ARE_PREPARED : NO_TEMPORARY_TABLES;
     }
 
     @Override

@@ -13,7 +13,13 @@ import java.util.List;
  * undecided, because a procedure may go on after its own ROLLBACK, or after the undo. Until the vote, the row's place
  * is equal to its number.
  */
-final class BranchProcedures {
+public final class BranchProcedures {
+
+    /** The error code of a vote whose branch has a row already, as after its undo. */
+    public static final int UNDONE_BEFORE = 30_302;
+
+    /** The error code of a vote in a session that has lost its variables, as by a reconnect. */
+    public static final int NOT_CAPTURED = 30_303;
 
     /** A statement has ended the transaction. */
     static final int ENDED_BEFORE = 30_304;
@@ -83,8 +89,8 @@ final class BranchProcedures {
                                 + " whose statements can have been rolled back",
                         SqlTemplate.of("branches.sql", "vote")
                                 .with("requireWritable", REQUIRE_WRITABLE)
-                                .with("undoneBefore", InnoDbUndoSchema.UNDONE_BEFORE)
-                                .with("notCaptured", InnoDbUndoSchema.NOT_CAPTURED)
+                                .with("undoneBefore", UNDONE_BEFORE)
+                                .with("notCaptured", NOT_CAPTURED)
                                 .with("endedBefore", ENDED_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .with("countImages", SqlPieces.indented(4, count(tables)))
@@ -108,7 +114,7 @@ final class BranchProcedures {
                         SqlTemplate.of("branches.sql", "recordIntent")
                                 .with("requireWritable", REQUIRE_WRITABLE)
                                 .with("ownNumber", dialect.mine())
-                                .with("undoneBefore", InnoDbUndoSchema.UNDONE_BEFORE)
+                                .with("undoneBefore", UNDONE_BEFORE)
                                 .with("announceVote", EndNotifications.voted(dialect, "me"))
                                 .text()),
                 new Step(

@@ -1,8 +1,8 @@
 package io.nemcon.xa.innodb.undo;
 
 import io.nemcon.xa.undo.install.UndoSchema.Step;
-import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The parts of the undo log's SQL in which MariaDB and MySQL differ. Most methods return text for procedures and
@@ -113,8 +113,8 @@ interface Dialect {
     /** Rewrites steps with CREATE OR REPLACE for a server that has it for views only. */
     List<Step> replacing(List<Step> steps);
 
-    /** Users who lose their rights on routines by that, as far as the catalog shows them. */
-    List<String> deprived(Catalog catalog) throws SQLException;
+    /** A query for the users who lose their rights on routines by that; empty if nobody does. */
+    Optional<String> deprivedUsersQuery();
 
     /** Whether {@link #replacing} takes rights from users whom {@link #deprived} may not know. */
     default boolean losesGrants() {

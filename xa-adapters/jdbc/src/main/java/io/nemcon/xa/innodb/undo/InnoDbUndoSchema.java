@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,12 +20,6 @@ import java.util.stream.Collectors;
  * statements, so an installation that was broken off can be run again.
  */
 public final class InnoDbUndoSchema implements UndoSchema {
-
-    /** The error code of a vote whose branch has a row already, as after its undo. */
-    public static final int UNDONE_BEFORE = 30_302;
-
-    /** The error code of a vote in a session that has lost its variables, as by a reconnect. */
-    public static final int NOT_CAPTURED = 30_303;
 
     /** Returns a row if the undo log has the procedure that writes an intent record, and this user has a privilege on it. */
     public static final String HAS_RECORD_INTENT = "SELECT 1 FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA ="
@@ -159,7 +154,10 @@ public final class InnoDbUndoSchema implements UndoSchema {
         }
         steps.addAll(registered(tables, choice));
         Set<String> roles = new LinkedHashSet<>(choice.roles());
-        roles.addAll(words.deprived(catalog));
+        Optional<String> deprived = words.deprivedUsersQuery();
+        if (deprived.isPresent()) {
+            roles.addAll(catalog.query(deprived.get(), row -> row.getString(1)));
+        }
         steps.addAll(rights(tables, roles, kept));
         return words.replacing(steps);
     }

@@ -2,6 +2,7 @@ package io.nemcon.xa.innodb.undo;
 
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.util.List;
+import java.util.Optional;
 
 /** SQL for MariaDB, from 10.6 on. */
 final class MariaDbDialect implements Dialect {
@@ -163,8 +164,8 @@ final class MariaDbDialect implements Dialect {
     }
 
     @Override
-    public List<String> deprived(Catalog catalog) {
-        return List.of();
+    public Optional<String> deprivedUsersQuery() {
+        return Optional.empty();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.nemcon.xa.innodb.undo;
 
 import io.nemcon.xa.undo.install.UndoSchema.Step;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -280,11 +280,10 @@ final class MySqlDialect implements Dialect {
 
     /** DROP PROCEDURE removes the rights on it. Those on the view remain, and were given to the same users. */
     @Override
-    public List<String> deprived(Catalog catalog) throws SQLException {
-        return catalog.query(
+    public Optional<String> deprivedUsersQuery() {
+        return Optional.of(
                 "SELECT DISTINCT GRANTEE FROM information_schema.TABLE_PRIVILEGES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME ="
-                        + " 'nemcon_branches' AND PRIVILEGE_TYPE = 'SELECT'",
-                row -> row.getString(1));
+                        + " 'nemcon_branches' AND PRIVILEGE_TYPE = 'SELECT'");
     }
 
     @Override
