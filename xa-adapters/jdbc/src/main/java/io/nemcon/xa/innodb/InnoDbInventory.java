@@ -2,6 +2,9 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.innodb.connection.InnoDbErrors;
+import io.nemcon.xa.innodb.tables.WitnessTable;
+import io.nemcon.xa.innodb.xid.MySqlXids;
 import io.nemcon.xa.inventory.Catalog;
 import io.nemcon.xa.inventory.DatabaseObject;
 import io.nemcon.xa.inventory.Feature;

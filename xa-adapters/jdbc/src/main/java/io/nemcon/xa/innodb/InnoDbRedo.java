@@ -1,7 +1,7 @@
 package io.nemcon.xa.innodb;
 
-import io.nemcon.xa.innodb.undo.BranchNumbers;
-import io.nemcon.xa.innodb.undo.ServerKind;
+import io.nemcon.xa.innodb.connection.ServerKind;
+import io.nemcon.xa.innodb.undo.sql.BranchNumbers;
 import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.redo.TargetTable;
 import io.nemcon.xa.redo.TargetTable.IncompatibleTableException;

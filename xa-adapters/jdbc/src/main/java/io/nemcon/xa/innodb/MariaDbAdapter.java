@@ -1,6 +1,8 @@
 package io.nemcon.xa.innodb;
 
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.innodb.connection.Drivers;
+import io.nemcon.xa.innodb.tables.MariaDbDecisionTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 

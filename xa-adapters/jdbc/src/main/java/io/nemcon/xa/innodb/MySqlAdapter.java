@@ -3,6 +3,8 @@ package io.nemcon.xa.innodb;
 import io.nemcon.agent.internal.DriverObjects;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.innodb.check.RefusedProbe;
+import io.nemcon.xa.innodb.tables.MySqlDecisionTable;
 import io.nemcon.xa.pool.Reflection;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;

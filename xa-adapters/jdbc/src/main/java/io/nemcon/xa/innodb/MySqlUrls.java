@@ -1,5 +1,6 @@
 package io.nemcon.xa.innodb;
 
+import io.nemcon.xa.innodb.connection.ServerList;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

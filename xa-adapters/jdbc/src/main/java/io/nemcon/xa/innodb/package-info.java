@@ -1,9 +1,10 @@
 /**
- * MariaDB 10.5.2 and later, and MySQL 8.0.30 and later. Two-phase mode uses SQL over plain connections, with a row that the branch itself writes as
- * witness.
+ * The adapters for MariaDB 10.5.2 and later and for MySQL 8.0.30 and later, and the dialects that they provide. The two
+ * databases share XA statements, storage engine and triggers, so a class here and below serves both unless its name or
+ * its package names one of them.
  *
- * <p>May import: {@code spi}, {@code twophase}, {@code handle}, {@code vendor}, MariaDB's driver. Start reading at
- * {@link io.nemcon.xa.innodb.MariaDbCommands}.
+ * <p>May import from this adapter: all packages below this one. Start reading at
+ * {@link io.nemcon.xa.innodb.InnoDbAdapter}.
  */
 @NullMarked
 package io.nemcon.xa.innodb;

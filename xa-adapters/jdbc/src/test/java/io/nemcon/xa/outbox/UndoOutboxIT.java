@@ -13,7 +13,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.innodb.undo.InnoDbUndoSchema;
+import io.nemcon.xa.innodb.undo.install.InnoDbUndoSchema;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.TestMariaDb;

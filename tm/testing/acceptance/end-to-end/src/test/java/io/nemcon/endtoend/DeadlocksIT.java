@@ -31,7 +31,7 @@ import io.nemcon.node.host.Host;
 import io.nemcon.server.TmServer;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.doctor.Doctor;
-import io.nemcon.xa.innodb.InnoDbLockWaits;
+import io.nemcon.xa.innodb.lockwait.InnoDbLockWaits;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.undo.Undo;

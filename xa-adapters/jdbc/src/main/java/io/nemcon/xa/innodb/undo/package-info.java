@@ -1,10 +1,9 @@
 /**
- * The undo log in a MariaDB or MySQL database, as SQL: its tables, the triggers that write it, and the procedures that
- * commit and undo branches.
+ * Undo mode on MariaDB and MySQL at run time: branches and agents call the procedures of the undo log. The packages
+ * below write the SQL of that log.
  *
- * <p>May import: JDBC and {@code xa.undo.install}. Start reading at {@link
- * io.nemcon.xa.innodb.undo.InnoDbUndoSchema}, and for what a row goes through at {@link
- * io.nemcon.xa.innodb.undo.TableTriggers}. What differs for MySQL is behind {@link io.nemcon.xa.innodb.undo.Dialect}.
+ * <p>May import from this adapter: the other packages below {@code innodb}, except those of two-phase and local mode.
+ * Start reading at {@link io.nemcon.xa.innodb.undo.InnoDbUndoDatabase}.
  */
 @NullMarked
 package io.nemcon.xa.innodb.undo;

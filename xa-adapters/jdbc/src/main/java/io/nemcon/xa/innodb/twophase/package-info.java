@@ -1,0 +1,11 @@
+/**
+ * What two-phase mode has in common on MariaDB and MySQL: the recovery of prepared branches, and the capture of their
+ * changes for a redo log. The commands of a branch differ, and are in the packages below.
+ *
+ * <p>May import from this adapter: {@code innodb.inspection} and what that may import, {@code innodb.undo}. Start
+ * reading at {@link io.nemcon.xa.innodb.twophase.XaRecovery}.
+ */
+@NullMarked
+package io.nemcon.xa.innodb.twophase;
+
+import org.jspecify.annotations.NullMarked;
