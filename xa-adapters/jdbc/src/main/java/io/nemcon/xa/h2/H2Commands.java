@@ -267,7 +267,7 @@ final class H2Commands implements BranchCommands, TwoPhasePort {
 
     @Override
     public void cancel() throws SQLException {
-        gate.cancelRunning();
+        gate.running().cancel();
     }
 
     @Override

@@ -97,7 +97,7 @@ final class H2UndoSession implements UndoSession {
 
     @Override
     public void cancel() throws SQLException {
-        gate.cancelRunning();
+        gate.running().cancel();
     }
 
     /** Only checks that the connection is still open, since no transaction is active at this point. */

@@ -45,7 +45,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
         if (closed) {
             throw new SQLException("this connection is closed; get a new one from the data source", "08003");
         }
-        if (gate.hasEndedEarly()) {
+        if (gate.earlyEnd().hasEnded()) {
             EnlistedConnection successor = gate.handleOfSuccessor();
             target = successor.target; // First, because other threads go by the gate.
             gate = successor.gate;
@@ -62,7 +62,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     /** Called before work of this handle passes the gate. */
     void beforeWork(SqlText text) throws SQLException {
         requireUsable();
-        if (!hasWritten && WorkGate.changesRows(text)) {
+        if (!hasWritten && BranchRisks.changesRows(text)) {
             hasWritten = true;
         }
     }
@@ -80,14 +80,14 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
             return;
         }
         closed = true;
-        if (!gate.isSealed()) { // else they are closed with the branch
+        if (!gate.running().isSealed()) { // else they are closed with the branch
             statements.closeAll();
         }
     }
 
     @Override
     public boolean isClosed() {
-        return closed || (gate.isSealed() && !gate.hasEndedEarly());
+        return closed || (gate.running().isSealed() && !gate.earlyEnd().hasEnded());
     }
 
     @Override
@@ -97,7 +97,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public boolean isValid(int timeout) throws SQLException {
-        return !isClosed() && (gate.hasEndedEarly() || gate.validate(() -> target.isValid(timeout)));
+        return !isClosed() && (gate.earlyEnd().hasEnded() || gate.validate(() -> target.isValid(timeout)));
     }
 
     @Override
@@ -168,7 +168,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     /** A caller that has written nothing cannot take work for undone that commits later. */
     private SQLException refusedCommit(String call, String instead) {
         if (hasWritten) {
-            gate.onRefusedCommit(call);
+            gate.risks().onRefusedCommit(call);
         }
         return refused(call, instead);
     }
@@ -192,7 +192,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     }
 
     private Savepoint savepoint(WorkGate.Work set) throws SQLException {
-        gate.keepConnection();
+        gate.earlyEnd().keepConnection();
         gate.requireAllowed("SAVEPOINT"); // as if it were a statement, for whoever listens
         return (Savepoint) Objects.requireNonNull(gate.run(true, set));
     }
@@ -224,7 +224,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     private void run(boolean onlyRead, Call call) throws SQLException {
         requireUsable();
-        gate.keepConnection();
+        gate.earlyEnd().keepConnection();
         gate.run(onlyRead, () -> {
             call.make();
             return null;
@@ -234,7 +234,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     @Override
     public void abort(Executor executor) throws SQLException {
         closed = true;
-        if (!gate.hasEndedEarly()) { // Otherwise somebody else has the connection.
+        if (!gate.earlyEnd().hasEnded()) { // Otherwise somebody else has the connection.
             target.abort(executor);
         }
     }
@@ -242,7 +242,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     @Override
     public DatabaseMetaData getMetaData() throws SQLException {
         DatabaseMetaData metaData = delegate().getMetaData();
-        gate.keepConnection();
+        gate.earlyEnd().keepConnection();
         return HandleProxies.metaData(this, metaData);
     }
 
@@ -316,7 +316,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
         try {
             return call.run();
         } catch (SQLException e) {
-            gate.onDriverError(e);
+            gate.session().onError(e);
             throw e;
         }
     }

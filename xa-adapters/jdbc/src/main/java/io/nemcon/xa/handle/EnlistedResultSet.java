@@ -182,7 +182,7 @@ final class EnlistedResultSet extends EnlistedWrapper<ResultSet>
 
     /** A driver may read a large object over the connection at any time before the transaction ends. */
     private <T> @Nullable T locator(@Nullable T largeObject) {
-        handle.gate().keepConnection();
+        handle.gate().earlyEnd().keepConnection();
         return largeObject;
     }
 
@@ -199,7 +199,7 @@ final class EnlistedResultSet extends EnlistedWrapper<ResultSet>
         } catch (SQLException e) {
             throw gate.failedRow(e);
         } finally {
-            gate.leaveRow();
+            gate.running().leaveRow();
         }
     }
 

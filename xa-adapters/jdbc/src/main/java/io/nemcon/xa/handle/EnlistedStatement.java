@@ -97,7 +97,7 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
     @Override
     public void addBatch(String sql) throws SQLException {
         SqlText added = allowed(sql);
-        handle.gate().beforeChange(added); // Only one of the batch's texts is kept until it runs.
+        handle.gate().risks().beforeChange(added); // Only one of the batch's texts is kept until it runs.
         kept = kept.mayEnd() ? kept : added;
         target.addBatch(sql);
     }

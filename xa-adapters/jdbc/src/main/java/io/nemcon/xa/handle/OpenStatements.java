@@ -35,20 +35,20 @@ final class OpenStatements {
 
     private void add(Statement statement) {
         open.add(statement);
-        handle.gate().countStatements(1);
+        handle.gate().earlyEnd().countStatements(1);
     }
 
     /** Called when a statement is closed on its own. */
     void forget(Statement statement) {
         if (open.remove(statement)) {
-            handle.gate().countStatements(-1);
+            handle.gate().earlyEnd().countStatements(-1);
         }
     }
 
     void closeAll() throws SQLException {
         for (Statement statement : open.drain()) {
             statement.close();
-            handle.gate().countStatements(-1);
+            handle.gate().earlyEnd().countStatements(-1);
         }
     }
 }

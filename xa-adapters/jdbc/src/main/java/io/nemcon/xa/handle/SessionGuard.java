@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers that a branch may have lost its database session. Some drivers reconnect by themselves, so later statements
  * and even the commit would succeed, but without the earlier work. Thread-safe.
  */
-final class SessionGuard {
+public final class SessionGuard {
 
     private final WorkListener listener;
     private volatile @Nullable SQLException loss;
@@ -16,7 +16,8 @@ final class SessionGuard {
         this.listener = listener;
     }
 
-    void onError(SQLException error) {
+    /** Notes the error of a call on the connection. */
+    public void onError(SQLException error) {
         if (listener.losesSession(error)) {
             lose(error);
         }
@@ -34,8 +35,7 @@ final class SessionGuard {
     }
 
     /** Returns the error that shows the loss; null if there was none. Sends nothing. */
-    @Nullable
-    SQLException check() {
+    public @Nullable SQLException loss() {
         if (loss == null) {
             try {
                 listener.requireSameSession();
@@ -46,8 +46,9 @@ final class SessionGuard {
         return loss;
     }
 
-    void require() throws SQLException {
-        SQLException cause = check();
+    /** Throws if there is a {@link #loss}. */
+    public void require() throws SQLException {
+        SQLException cause = loss();
         if (cause != null) {
             throw new SQLException(
                     "the transaction's connection was lost (" + cause.getMessage()

@@ -3,15 +3,17 @@ package io.nemcon.xa.handle;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes schema and catalog of a branch's connection, and restores them afterwards: a pool does that only if it was
- * configured with them. Thread-safe.
+ * configured with them. Also counts the changes of the session that the application has to restore. Thread-safe.
  */
 final class SessionPlace {
 
     private final Connection connection;
+    private final AtomicInteger unrestoredChanges = new AtomicInteger();
     private @Nullable Before schema;
     private @Nullable Before catalog;
 
@@ -35,12 +37,21 @@ final class SessionPlace {
         connection.setCatalog(to);
     }
 
+    /** Counts a change that the application makes. It runs the result once it has restored the session. */
+    Runnable beginChange() {
+        unrestoredChanges.incrementAndGet();
+        return unrestoredChanges::decrementAndGet;
+    }
+
     /**
      * Restores schema and catalog.
      *
      * @throws SQLException if that fails: the connection must not be used again then
      */
     synchronized void putBack() throws SQLException {
+        if (unrestoredChanges.get() > 0) {
+            throw new SQLException("the application has not restored the state of its session", "25000");
+        }
         if (catalog != null && !Objects.equals(catalog.name(), connection.getCatalog())) {
             connection.setCatalog(known(catalog));
         }

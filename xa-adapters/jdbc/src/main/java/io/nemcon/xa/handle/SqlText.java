@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * that ends the transaction unseen is noticed by the adapter after it ran.
  *
  * @param onlyReads whether it is certainly nothing but a read
- * @param mayEnd whether it may end the transaction although {@link WorkGate} let it pass
+ * @param mayEnd whether it may end the transaction although {@link AllowedStatements} let it pass
  */
 public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
@@ -67,7 +67,7 @@ public record SqlText(String sql, boolean onlyReads, boolean mayEnd) {
 
     /**
      * Whether an end of the transaction may be hidden in the text. A single statement that begins with a word hides
-     * none, since {@link WorkGate} checks that word.
+     * none, since {@link AllowedStatements} checks that word.
      */
     private static boolean mayEnd(String sql) {
         int start = 0;

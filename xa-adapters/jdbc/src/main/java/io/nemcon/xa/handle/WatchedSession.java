@@ -108,7 +108,7 @@ final class WatchedSession {
                 for (String sql : texts) {
                     if (!sql.isEmpty()) {
                         gate.requireAllowed(sql);
-                        gate.beforeChange(SqlText.of(sql));
+                        gate.risks().beforeChange(SqlText.of(sql));
                     }
                 }
                 return gate.execute(statement, SqlText.of(change).thatWrites(), call);

@@ -107,14 +107,14 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
                 || !DriverCalls.answer(() -> work.rules().provesNoWrites(connection, decision.tableName()))) {
             return false;
         }
-        gate.requireSession();
+        gate.session().require();
         commitOnePhase();
         return true;
     }
 
     @Override
     public void beforeOnePhaseCommit() throws SQLException {
-        gate.requireSession();
+        gate.session().require();
     }
 
     @Override
@@ -179,7 +179,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             decision.onInsertRejected();
             throw e;
         }
-        gate.requireSession();
+        gate.session().require();
         decisionFailed = true;
         commit();
         DriverCalls.run(() -> decision.requireReplicated(connection.getWarnings()));
@@ -188,7 +188,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     }
 
     private void insertDecision() throws SQLException {
-        gate.requireSession();
+        gate.session().require();
         try (PreparedStatement insert = connection.prepareStatement(decision.insertSql())) {
             decision.bindInsertParameters(insert);
             if (insert.executeUpdate() != 1) {
@@ -251,7 +251,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     /** A connection that still works is left alone, because the application's pool may have handed it out again. */
     private boolean endSession(Connection open) throws SQLException {
-        return session == null || !(gate.isBusy() || session.isDisconnected()) || session.end(open);
+        return session == null || !(gate.running().isBusy() || session.isDisconnected()) || session.end(open);
     }
 
     /** Returns an outcome that holds whether or not the session can be ended. */
@@ -277,7 +277,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
                         Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
                 networkTimeoutBefore = before;
             } catch (SQLException unsupportedOrLost) {
-                gate.onDriverError(unsupportedOrLost);
+                gate.session().onError(unsupportedOrLost);
             } catch (RuntimeException | AbstractMethodError notKnown) {
                 // the driver has no such timeout
             }
@@ -286,7 +286,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     @Override
     public void cancel() throws SQLException {
-        gate.cancelRunning();
+        gate.running().cancel();
     }
 
     @Override

@@ -44,7 +44,7 @@ final class BranchConnection implements ConnectionLease {
     @Override
     public void lose() {
         usable = false;
-        if (gate.isBusy()) {
+        if (gate.running().isBusy()) {
             borrowed.abort();
         }
         borrowed.discard();
@@ -52,7 +52,7 @@ final class BranchConnection implements ConnectionLease {
 
     @Override
     public @Nullable SQLException sessionLoss() {
-        SQLException loss = gate.sessionLoss();
+        SQLException loss = gate.session().loss();
         return loss == null && borrowed.isBroken()
                 ? new SQLException("the pool or the driver has closed the connection", "08003")
                 : loss;
@@ -60,12 +60,12 @@ final class BranchConnection implements ConnectionLease {
 
     @Override
     public void seal() {
-        gate.seal();
+        gate.running().seal();
     }
 
     @Override
     public boolean isIdle() {
-        return gate.isIdle();
+        return gate.running().isIdle();
     }
 
     @Override
@@ -80,23 +80,23 @@ final class BranchConnection implements ConnectionLease {
 
     @Override
     public Optional<String> checkCommit() {
-        return gate.checkCommit();
+        return gate.risks().checkCommit();
     }
 
     @Override
     public void stopWork() throws SQLException {
-        if (gate.isIdle()) {
+        if (gate.running().isIdle()) {
             return;
         }
         database.cancel();
-        if (!gate.awaitIdle(settings.verifyTimeout().toNanos())) {
+        if (!gate.running().awaitIdle(settings.verifyTimeout().toNanos())) {
             throw new SQLException("a statement did not stop when it was cancelled", "57014");
         }
     }
 
     @Override
     public void cancel() {
-        if (!gate.isBusy()) {
+        if (!gate.running().isBusy()) {
             return;
         }
         try {
@@ -116,12 +116,16 @@ final class BranchConnection implements ConnectionLease {
     }
 
     private void giveBackOrDiscard(boolean free) {
-        if (!usable || !free || gate.isBusy() || borrowed.isBroken() || gate.sessionLoss() != null) {
+        if (!usable
+                || !free
+                || gate.running().isBusy()
+                || borrowed.isBroken()
+                || gate.session().loss() != null) {
             borrowed.discard();
             return;
         }
         try {
-            gate.afterEnd();
+            gate.risks().afterEnd();
             database.reset();
             gate.putSessionBack();
             borrowed.giveBack();

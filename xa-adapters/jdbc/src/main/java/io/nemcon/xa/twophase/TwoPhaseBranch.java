@@ -74,9 +74,9 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         return this;
     }
 
-    /** See {@link WorkGate#checkStatements}. */
+    /** See {@link io.nemcon.xa.handle.BranchRisks#checkStatements}. */
     public void checkStatements(StatementRisks risks, CatalogChecks.OfBranch checks) {
-        gate.checkStatements(risks, checks);
+        gate.risks().checkStatements(risks, checks);
     }
 
     /** See {@link WorkGate#setWhenCoordinated}. */
@@ -108,12 +108,12 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
 
     @Override
     public @Nullable ServerConnection serverConnection() {
-        return behindPooler && gate.isSealed() ? null : serverConnection;
+        return behindPooler && gate.running().isSealed() ? null : serverConnection;
     }
 
     @Override
     public boolean isWorking() {
-        return gate.isBusy();
+        return gate.running().isBusy();
     }
 
     @Override
@@ -124,7 +124,7 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     @Override
     public boolean hasWritten() {
         try {
-            return !looksReadOnly() || gate.isBusy() || database.hasWritten();
+            return !looksReadOnly() || gate.running().isBusy() || database.hasWritten();
         } catch (SQLException unknown) {
             connection.lose();
             return true;
@@ -147,7 +147,7 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     @Override
     public boolean overlaps() {
         return connection.overlaps()
-                && !gate.isBusy()
+                && !gate.running().isBusy()
                 && (!isPrepared() || (database.undoLog() == null && database.commitsWithFirstMessage()));
     }
 

@@ -135,7 +135,7 @@ class ForwardingTest implements WorkListener {
     @ValueSource(classes = {Statement.class, PreparedStatement.class, CallableStatement.class, ResultSet.class})
     void noMethodReachesTheDriverOnceTheBranchIsSealed(Class<?> type) throws Exception {
         Object wrapper = open(type);
-        gate.seal();
+        gate.running().seal();
         calls.clear();
 
         for (Method method : type.getMethods()) {

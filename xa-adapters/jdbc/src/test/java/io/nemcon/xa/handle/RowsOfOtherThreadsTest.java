@@ -110,9 +110,9 @@ class RowsOfOtherThreadsTest {
         new Thread(() -> ended.completeAsync(() -> execute(closedMeanwhile), Runnable::run)).start();
         computing.await();
 
-        gate.cancelRunning();
+        gate.running().cancel();
 
-        assertThat(gate.isIdle()).isTrue();
+        assertThat(gate.running().isIdle()).isTrue();
     }
 
     private Void execute(Statement statement) {
@@ -139,26 +139,26 @@ class RowsOfOtherThreadsTest {
     @Test
     void theRowIsWaitedForAndTheNextOneIsRefused() throws Exception {
         CompletableFuture<Boolean> reader = readInAnotherThread();
-        gate.seal();
-        assertThat(gate.isBusy()).isTrue();
+        gate.running().seal();
+        assertThat(gate.running().isBusy()).isTrue();
 
         new Thread(computed::countDown).start();
 
-        assertThat(gate.isIdle()).isTrue();
+        assertThat(gate.running().isIdle()).isTrue();
         assertThat(reader.get(1, TimeUnit.MINUTES)).isTrue();
         assertThatThrownBy(rows::next).isInstanceOf(SQLException.class).hasMessageContaining("no more work");
-        assertThat(gate.isBusy()).isFalse();
+        assertThat(gate.running().isBusy()).isFalse();
     }
 
     @Test
     void aRowThatTakesLongIsARunningStatementAndCanBeCancelled() throws Exception {
         CompletableFuture<Boolean> reader = readInAnotherThread();
-        gate.seal();
-        assertThat(gate.isIdle()).isFalse();
+        gate.running().seal();
+        assertThat(gate.running().isIdle()).isFalse();
 
-        gate.cancelRunning();
+        gate.running().cancel();
 
-        assertThat(gate.awaitIdle(TimeUnit.MINUTES.toNanos(1))).isTrue();
+        assertThat(gate.running().awaitIdle(TimeUnit.MINUTES.toNanos(1))).isTrue();
         assertThat(reader.get(1, TimeUnit.MINUTES)).isTrue();
     }
 
@@ -170,6 +170,6 @@ class RowsOfOtherThreadsTest {
         assertThatThrownBy(rows::next).isSameAs(deadlock);
 
         assertThat(told).containsExactly(deadlock);
-        assertThat(gate.isBusy()).isFalse();
+        assertThat(gate.running().isBusy()).isFalse();
     }
 }
