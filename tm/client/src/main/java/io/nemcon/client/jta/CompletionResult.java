@@ -1,5 +1,6 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.transaction.RollbackCause;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import jakarta.transaction.HeuristicCommitException;

@@ -1,6 +1,8 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.Enlister.Write;
+import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.ThreadTransactions;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

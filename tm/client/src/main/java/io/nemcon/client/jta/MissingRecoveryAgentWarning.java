@@ -3,6 +3,7 @@ package io.nemcon.client.jta;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.session.Sessions;
+import io.nemcon.client.transaction.Workers;
 import io.nemcon.core.id.ResourceName;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,9 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.Lifecycle;
+import io.nemcon.client.transaction.RollbackCause;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Reason;

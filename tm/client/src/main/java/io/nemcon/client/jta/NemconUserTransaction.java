@@ -6,6 +6,7 @@ import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.transaction.GlobalTransaction;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockWant;
 import jakarta.transaction.HeuristicMixedException;

@@ -1,5 +1,8 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.RollbackCause;
+import io.nemcon.client.transaction.ThreadTransactions;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;

@@ -6,6 +6,8 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.session.Deciders;
+import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.ThreadTransactions;
 import io.nemcon.core.id.ResourceName;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;

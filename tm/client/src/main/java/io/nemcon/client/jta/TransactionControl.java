@@ -1,6 +1,11 @@
 package io.nemcon.client.jta;
 
 import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.Lifecycle;
+import io.nemcon.client.transaction.RollbackCause;
+import io.nemcon.client.transaction.Savepoints;
+import io.nemcon.client.transaction.TransactionWork;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.fake.FakeBranch;
+import io.nemcon.client.transaction.Workers;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.SessionCommand;

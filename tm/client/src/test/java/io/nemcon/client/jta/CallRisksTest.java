@@ -16,6 +16,7 @@ import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.transaction.CallNames;
 import io.nemcon.core.id.SessionId;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;

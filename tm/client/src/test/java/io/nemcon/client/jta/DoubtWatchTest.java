@@ -10,6 +10,7 @@ import io.nemcon.client.fake.FakeGroup.Delivery;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.metrics.TransactionMetrics;
 import io.nemcon.client.session.SessionConfig;
+import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Command;

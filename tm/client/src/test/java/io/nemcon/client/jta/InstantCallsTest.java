@@ -9,6 +9,8 @@ import io.nemcon.client.fake.FakeGroup;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
+import io.nemcon.client.transaction.CallDurations;
+import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;

@@ -7,6 +7,7 @@ import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
+import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.host.Host;

@@ -6,6 +6,7 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.internal.Overlap;
+import io.nemcon.client.transaction.PhaseExecutor;
 import io.nemcon.core.protocol.Witness;
 import java.time.Duration;
 import java.util.List;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.fake.FakeBranch;
+import io.nemcon.client.transaction.RollbackCause;
+import io.nemcon.client.transaction.Synchronizations;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;

@@ -1,6 +1,5 @@
 package io.nemcon.architecture;
 
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -77,21 +76,6 @@ class ModulesTest {
             .mayNotBeAccessedByAnyLayer()
             .ensureAllClassesAreContainedInArchitecture()
             .because("an application links no server, a server no client, and the core can be tested without either");
-
-    private static final String JTA = "io\\.nemcon\\.client\\.jta\\.";
-
-    @ArchTest
-    static final ArchRule localCommitAndJoinedTransactionsDoNotUseEachOther = layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .layer("local commit")
-            .definedBy(nameMatching(JTA + "(LocalTerminator|LocalCommitDriver|LastResource|ServicesPhaseTwo).*"))
-            .layer("joined transactions")
-            .definedBy(nameMatching(JTA + "(Joined|ThreadPropagation|ThreadScope).*"))
-            .whereLayer("local commit")
-            .mayNotAccessAnyLayer()
-            .whereLayer("joined transactions")
-            .mayNotAccessAnyLayer()
-            .because("they share a package only so that the state of a transaction need not be public");
 
     @ArchTest
     static final ArchRule triggersForH2NeedNoOtherJar = classes()

@@ -7,7 +7,7 @@ import net.bytebuddy.asm.Advice;
 /** Planted bugs that let a message overtake its rows. */
 final class BrokerBugs {
 
-    private static final String COMMIT_ORDER_CLASS = "io.nemcon.client.jta.CommitOrder";
+    private static final String COMMIT_ORDER_CLASS = "io.nemcon.client.commit.CommitOrder";
 
     private BrokerBugs() {}
 

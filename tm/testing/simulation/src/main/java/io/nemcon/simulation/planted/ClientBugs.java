@@ -28,7 +28,7 @@ public final class ClientBugs {
 
     private static final String COMMIT_PROTOCOL_CLASS = "io.nemcon.core.commit.CommitProtocol";
     private static final String SESSION_PACKAGE = "io.nemcon.client.session.";
-    private static final String JTA_PACKAGE = "io.nemcon.client.jta.";
+    private static final String CLIENT_PACKAGE = "io.nemcon.client.";
 
     private ClientBugs() {}
 
@@ -43,9 +43,18 @@ public final class ClientBugs {
                 new WeavePoint(SESSION_PACKAGE + "DecideUntilKnown", "retry", 1, AbortInsteadOfRetryAdvice.class),
                 new WeavePoint(SESSION_PACKAGE + "NumberWindow", "close", 1, ReuseTransactionNumbersAdvice.class),
                 new WeavePoint(SESSION_PACKAGE + "NumberWindow", "lowest", 0, AdvanceWatermarkTooFarAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "Lifecycle", "markRollbackOnly", 1, MarkRollbackDuringCommitAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "Lifecycle", "claimRollbackIfMarked", 0, RollBackDuringCommitAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "BranchCalls", "callBranches", 3, ReverseBranchResponsesAdvice.class),
+                new WeavePoint(
+                        CLIENT_PACKAGE + "transaction.Lifecycle",
+                        "markRollbackOnly",
+                        1,
+                        MarkRollbackDuringCommitAdvice.class),
+                new WeavePoint(
+                        CLIENT_PACKAGE + "transaction.Lifecycle",
+                        "claimRollbackIfMarked",
+                        0,
+                        RollBackDuringCommitAdvice.class),
+                new WeavePoint(
+                        CLIENT_PACKAGE + "commit.BranchCalls", "callBranches", 3, ReverseBranchResponsesAdvice.class),
                 new WeavePoint(
                         "io.nemcon.simulation.machine.SimHost", "randomLong", 0, ConstantRandomNumberAdvice.class));
     }

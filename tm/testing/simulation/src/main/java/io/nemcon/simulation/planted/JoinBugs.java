@@ -24,7 +24,7 @@ public final class JoinBugs {
     private static final String LEDGER_PACKAGE = "io.nemcon.core.ledger.";
     private static final String JOINED_VOTES_CLASS = "io.nemcon.core.commit.JoinedVotes";
     private static final String ADMITTED_CALLS_CLASS = "io.nemcon.core.calls.AdmittedCalls";
-    private static final String JTA_PACKAGE = "io.nemcon.client.jta.";
+    private static final String CLIENT_PACKAGE = "io.nemcon.client.";
 
     /** The joined sessions that are listed in the DECIDE request now being applied, or null outside such a request. */
     private static @Nullable List<SessionId> sessionsInCurrentDecision;
@@ -49,13 +49,18 @@ public final class JoinBugs {
                 new WeavePoint(JOINED_VOTES_CLASS, "firstNoVote", 0, IgnoreRefusedPrepareAdvice.class),
                 new WeavePoint(JOINED_VOTES_CLASS, "preparedBranches", 0, OmitJoinedBranchesAdvice.class),
                 new WeavePoint(
-                        JTA_PACKAGE + "JoinedCommitDriver",
+                        CLIENT_PACKAGE + "joined.JoinedCommitDriver",
                         "onVoteRequested",
                         0,
                         PrepareDespiteRunningCallsAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "JoinedCommitDriver", "onTimeout", 0, AbortPreparedOnTimeoutAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "JoinedTransactions", "sendVote", 1, MutateVoteAdvice.class),
-                new WeavePoint(JTA_PACKAGE + "ServiceCalls", "isPropagated", 0, HidePropagationAdvice.class),
+                new WeavePoint(
+                        CLIENT_PACKAGE + "joined.JoinedCommitDriver",
+                        "onTimeout",
+                        0,
+                        AbortPreparedOnTimeoutAdvice.class),
+                new WeavePoint(CLIENT_PACKAGE + "joined.JoinedTransactions", "sendVote", 1, MutateVoteAdvice.class),
+                new WeavePoint(
+                        CLIENT_PACKAGE + "transaction.ServiceCalls", "isPropagated", 0, HidePropagationAdvice.class),
                 new WeavePoint(
                         "io.nemcon.client.session.DecideUntilKnown", "onResult", 1, TreatPendingAsAbortedAdvice.class));
     }

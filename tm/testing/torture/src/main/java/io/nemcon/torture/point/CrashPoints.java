@@ -186,25 +186,29 @@ public final class CrashPoints {
             before(CrashPoint.CLIENT_NEWS_RECEIVED, CLIENT_PACKAGE + "group.RemoteGroup.onPush", 3, MESSAGE_LOST),
             before(
                     CrashPoint.CLIENT_BEFORE_BRANCH_OPENED,
-                    CLIENT_PACKAGE + "jta.BranchList.openBranch",
+                    CLIENT_PACKAGE + "transaction.BranchList.openBranch",
                     5,
                     NO_CONNECTION),
             before(
                     CrashPoint.CLIENT_BEFORE_READ_ONLY_END,
-                    CLIENT_PACKAGE + "jta.Enlistment.completeIfReadOnly",
+                    CLIENT_PACKAGE + "transaction.Enlistment.completeIfReadOnly",
                     0,
                     PREPARE_RESPONSE_LOST),
             after(
                     CrashPoint.CLIENT_READ_ONLY_ENDED,
-                    CLIENT_PACKAGE + "jta.Enlistment.completeIfReadOnly",
+                    CLIENT_PACKAGE + "transaction.Enlistment.completeIfReadOnly",
                     0,
                     PREPARE_RESPONSE_LOST),
             before(
                     CrashPoint.CLIENT_BEFORE_PREPARE,
-                    CLIENT_PACKAGE + "jta.Enlistment.prepare",
+                    CLIENT_PACKAGE + "transaction.Enlistment.prepare",
                     1,
                     PREPARE_RESPONSE_LOST),
-            after(CrashPoint.CLIENT_PREPARED, CLIENT_PACKAGE + "jta.Enlistment.prepare", 1, PREPARE_RESPONSE_LOST),
+            after(
+                    CrashPoint.CLIENT_PREPARED,
+                    CLIENT_PACKAGE + "transaction.Enlistment.prepare",
+                    1,
+                    PREPARE_RESPONSE_LOST),
             before(CrashPoint.CLIENT_BEFORE_DECIDE, SESSION_PACKAGE + "DecideUntilKnown.sendOnce", 0, RESPONSE_LOST),
             after(CrashPoint.CLIENT_DECIDED, SESSION_PACKAGE + "DecideUntilKnown.sendOnce", 0, RESPONSE_LOST),
             before(
@@ -212,16 +216,20 @@ public final class CrashPoints {
                     SESSION_PACKAGE + "DecideUntilKnown.requestOutcome",
                     0,
                     RESPONSE_LOST),
-            before(CrashPoint.CLIENT_BEFORE_COMMIT, CLIENT_PACKAGE + "jta.Enlistment.commit", 0, BRANCH_IN_DOUBT),
-            after(CrashPoint.CLIENT_COMMITTED, CLIENT_PACKAGE + "jta.Enlistment.commit", 0, BRANCH_IN_DOUBT),
             before(
                     CrashPoint.CLIENT_BEFORE_COMMIT,
-                    CLIENT_PACKAGE + "jta.Enlistment.commitAsynchronously",
+                    CLIENT_PACKAGE + "transaction.Enlistment.commit",
+                    0,
+                    BRANCH_IN_DOUBT),
+            after(CrashPoint.CLIENT_COMMITTED, CLIENT_PACKAGE + "transaction.Enlistment.commit", 0, BRANCH_IN_DOUBT),
+            before(
+                    CrashPoint.CLIENT_BEFORE_COMMIT,
+                    CLIENT_PACKAGE + "transaction.Enlistment.commitAsynchronously",
                     1,
                     BRANCH_IN_DOUBT_ASYNC),
             before(
                     CrashPoint.CLIENT_COMMITTED,
-                    CLIENT_PACKAGE + "jta.Enlistment.onAsyncCommitCompleted",
+                    CLIENT_PACKAGE + "transaction.Enlistment.onAsyncCommitCompleted",
                     3,
                     BRANCH_IN_DOUBT_ASYNC),
             before(
@@ -238,26 +246,34 @@ public final class CrashPoints {
                     .onlyIfArgument(CrashPoints::isNonEmptyList),
             after(CrashPoint.CLIENT_TAKEN_ALONG, UNDO_PACKAGE + "UndoCommands.sendLocalCommit", 2, SQL_RESPONSE_LOST)
                     .onlyIfArgument(CrashPoints::isNonEmptyList),
-            before(CrashPoint.CLIENT_BEFORE_ROLLBACK, CLIENT_PACKAGE + "jta.Enlistment.rollback", 0, BRANCH_IN_DOUBT),
-            after(CrashPoint.CLIENT_ROLLED_BACK, CLIENT_PACKAGE + "jta.Enlistment.rollback", 0, BRANCH_IN_DOUBT),
+            before(
+                    CrashPoint.CLIENT_BEFORE_ROLLBACK,
+                    CLIENT_PACKAGE + "transaction.Enlistment.rollback",
+                    0,
+                    BRANCH_IN_DOUBT),
+            after(
+                    CrashPoint.CLIENT_ROLLED_BACK,
+                    CLIENT_PACKAGE + "transaction.Enlistment.rollback",
+                    0,
+                    BRANCH_IN_DOUBT),
             before(
                     CrashPoint.CLIENT_BEFORE_ONE_PHASE,
-                    CLIENT_PACKAGE + "jta.Enlistment.commitOnePhase",
+                    CLIENT_PACKAGE + "transaction.Enlistment.commitOnePhase",
                     0,
                     OUTCOME_UNKNOWN),
             after(
                     CrashPoint.CLIENT_ONE_PHASE_COMMITTED,
-                    CLIENT_PACKAGE + "jta.Enlistment.commitOnePhase",
+                    CLIENT_PACKAGE + "transaction.Enlistment.commitOnePhase",
                     0,
                     OUTCOME_UNKNOWN),
             before(
                     CrashPoint.CLIENT_BEFORE_ONE_PHASE,
-                    CLIENT_PACKAGE + "jta.Enlistment.commitAsLastResource",
+                    CLIENT_PACKAGE + "transaction.Enlistment.commitAsLastResource",
                     1,
                     OUTCOME_UNKNOWN),
             after(
                     CrashPoint.CLIENT_ONE_PHASE_COMMITTED,
-                    CLIENT_PACKAGE + "jta.Enlistment.commitAsLastResource",
+                    CLIENT_PACKAGE + "transaction.Enlistment.commitAsLastResource",
                     1,
                     OUTCOME_UNKNOWN),
             before(

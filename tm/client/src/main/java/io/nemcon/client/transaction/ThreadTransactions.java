@@ -1,0 +1,159 @@
+package io.nemcon.client.transaction;
+
+import io.nemcon.client.lock.OpenTransaction;
+import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.session.LockClaim;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.protocol.LockWant;
+import org.jspecify.annotations.Nullable;
+
+/** The transaction of each thread, and the timeout that the thread asked for. Thread-safe. */
+public final class ThreadTransactions {
+
+    /**
+     * Each thread's transaction. Not static, because a thread may have one transaction for each client. Null between
+     * transactions, so that a container's thread does not retain the application's class loader.
+     */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable GlobalTransaction> transactions = new ThreadLocal<>();
+
+    /** Each thread's transaction timeout; null or 0 for the default. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable Integer> timeoutsSeconds = new ThreadLocal<>();
+
+    /** Why the thread may not work outside of a joined transaction; null if it may. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable String> workRefusalReasons = new ThreadLocal<>();
+
+    private final ThreadGuards guards = new ThreadGuards();
+
+    /** The distributed locks that threads hold; null until {@link #deferUnlocksUntilCompletion} is called. */
+    private volatile @Nullable ThreadHolds locks;
+
+    /** Makes locks that a thread unlocks during a transaction stay held until that transaction completes. */
+    public void deferUnlocksUntilCompletion(ThreadHolds holds) {
+        locks = holds;
+        holds.withTransactions(this::currentOpenTransaction);
+    }
+
+    public ThreadGuards guards() {
+        return guards;
+    }
+
+    private @Nullable OpenTransaction currentOpenTransaction() {
+        GlobalTransaction transaction = current();
+        return transaction == null || transaction.isCompleted() ? null : new OpenTransactionAdapter(transaction);
+    }
+
+    /**
+     * Returns the calling thread's transaction, or null. A completed transaction whose result the application has
+     * received is dissociated first.
+     */
+    public @Nullable GlobalTransaction current() {
+        GlobalTransaction transaction = transactions.get();
+        if (transaction != null && transaction.isResultDelivered()) {
+            transaction.metrics().left();
+            transactions.set(null);
+            return null;
+        }
+        return transaction;
+    }
+
+    /**
+     * Dissociates the calling thread's transaction if it has completed and the application has its result. A newer
+     * transaction of the thread stays.
+     */
+    public void dissociateIfCompleted() {
+        current();
+    }
+
+    /** Sets the calling thread's transaction; null for none. */
+    public void setCurrent(@Nullable GlobalTransaction transaction) {
+        GlobalTransaction previous = transactions.get();
+        transactions.set(transaction);
+        if (previous != transaction) {
+            notifyMetricsOfSwitch(previous, transaction);
+        }
+        ThreadHolds holds = locks;
+        if (holds != null && previous != null && previous != transaction && !previous.isCompleted()) {
+            holds.left(new OpenTransactionAdapter(previous));
+        }
+    }
+
+    /**
+     * Associates the transaction with the calling thread while a synchronization runs. That is needed if the thread has
+     * another transaction or none, or if a synchronization has suspended it (JTA 2.0, 3.3.2).
+     */
+    void associateTemporarily(GlobalTransaction transaction) {
+        if (current() != transaction) {
+            setCurrent(transaction);
+            transaction.associateThread();
+        }
+    }
+
+    /** Restores the transaction, or null, that the calling thread had before {@link #associateTemporarily}. */
+    void restoreAssociation(GlobalTransaction temporary, @Nullable GlobalTransaction before) {
+        if (before != temporary) {
+            if (current() == temporary) {
+                temporary.dissociateThread();
+            }
+            setCurrent(before);
+        }
+    }
+
+    private static void notifyMetricsOfSwitch(
+            @Nullable GlobalTransaction previous, @Nullable GlobalTransaction entered) {
+        if (previous != null) {
+            previous.metrics().left();
+        }
+        if (entered != null) {
+            entered.metrics().entered();
+        }
+    }
+
+    public void setWorkRefusalReason(@Nullable String reason) {
+        workRefusalReasons.set(reason);
+    }
+
+    public @Nullable String workRefusalReason() {
+        return workRefusalReasons.get();
+    }
+
+    public int timeoutSeconds() {
+        Integer seconds = timeoutsSeconds.get();
+        return seconds == null ? 0 : seconds;
+    }
+
+    public void setTimeoutSeconds(int seconds) {
+        timeoutsSeconds.set(seconds);
+    }
+
+    /** Adapts a transaction to the interface that distributed locks use. */
+    private record OpenTransactionAdapter(GlobalTransaction transaction) implements OpenTransaction {
+
+        @Override
+        public Gtrid gtrid() {
+            return transaction.gtrid();
+        }
+
+        @Override
+        public void onLockRequest(LockClaim claim) {
+            transaction.lockWaits().onLockRequest(claim);
+        }
+
+        @Override
+        public void checkMayDependOnThreadLock() {
+            transaction.coordination().checkMayDependOnThreadLock();
+        }
+
+        @Override
+        public void checkReadsAreFresh(LockWant want) {
+            transaction.coordination().checkNoSnapshotBeforeLock(want);
+        }
+
+        @Override
+        public void whenOver(Runnable action) {
+            transaction.whenCompleted(action);
+        }
+    }
+}
