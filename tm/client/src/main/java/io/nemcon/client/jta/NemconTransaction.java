@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A global transaction as applications see it (JTA 2.0, Transaction). Thread-safe. {@link Lifecycle} chooses the thread
  * that completes it, and any other thread gets the actual result.
  */
-public final class NemconTransaction implements Transaction {
+public class NemconTransaction implements Transaction {
 
     private final GlobalTransaction transaction;
     private final Lifecycle lifecycle;
