@@ -119,7 +119,7 @@ public interface Dialect {
     /** A query for the users who lose their rights on routines by that; empty if nobody does. */
     Optional<String> deprivedUsersQuery();
 
-    /** Whether {@link #replacing} takes rights from users whom {@link #deprived} may not know. */
+    /** Whether {@link #replacing} takes rights from users whom {@link #deprivedUsersQuery} may not know. */
     default boolean losesGrants() {
         return false;
     }
