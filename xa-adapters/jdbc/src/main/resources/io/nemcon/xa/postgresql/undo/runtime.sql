@@ -167,7 +167,7 @@ begin
   return txid_current() * 32 + remarks;
 end $$;
 
---- The same for applications of earlier releases, which commit their branches themselves.
+--- The same for applications that were started when the undo log lacked the function above. They commit their branches themselves.
 create or replace function nemcon.vote(p_gtrid bytea, p_bqual bytea, p_decided boolean) returns xid8
 language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
@@ -313,7 +313,7 @@ language sql stable security definer set search_path = pg_catalog, pg_temp as $$
   select b.gtrid, b.bqual, (extract(epoch from clock_timestamp() - b.since) * 1000)::bigint from nemcon.undecided b
 $$;
 
---- The same for agents of earlier releases, which would take back what another database has committed: without branches whose ids say that this may be so.
+--- The same without branches whose ids say that another database may have committed. Agents recognize an undo log of any release by this function.
 create or replace function nemcon.open_branches() returns table (gtrid bytea, bqual bytea, age_ms bigint)
 language sql stable security definer set search_path = pg_catalog, pg_temp as $$
   select b.gtrid, b.bqual, b.age_ms from nemcon.undecided_branches() b where length(b.bqual) < 9 or get_byte(b.bqual, 8) & 64 = 0
