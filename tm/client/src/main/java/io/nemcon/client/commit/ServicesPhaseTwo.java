@@ -24,8 +24,6 @@ record ServicesPhaseTwo(GlobalTransaction transaction) {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final PhaseTwo.Progress UNSUPPORTED = new PhaseTwo.Progress(false, "nodes of an older release", "");
-
     private static final Logger LOG = LoggerFactory.getLogger(ServicesPhaseTwo.class);
 
     /**
@@ -34,7 +32,7 @@ record ServicesPhaseTwo(GlobalTransaction transaction) {
      */
     Told await(Told result) {
         PhaseTwo.Progress progress = awaitProgress();
-        if (!progress.over() && !UNSUPPORTED.equals(progress)) {
+        if (!progress.over()) {
             LOG.warn(
                     "{} is decided, but not all services have confirmed within {} s that they have finished their branches{}."
                             + " The services or the recovery agents will finish them; until then, reads in those"
@@ -62,7 +60,7 @@ record ServicesPhaseTwo(GlobalTransaction transaction) {
                 || reason == Reason.JOINED_SESSION_ENDED;
     }
 
-    /** Returns the last answer of the coordinator, when the services have finished or the time is over. */
+    /** Returns the last answer of the coordinator, when the services have finished, the time is over or it refuses. */
     PhaseTwo.Progress awaitProgress() {
         Host host = transaction.environment().host();
         JoinRequests requests = transaction.environment().sessions().joinRequests();
@@ -77,8 +75,8 @@ record ServicesPhaseTwo(GlobalTransaction transaction) {
             } catch (ExecutionException failed) {
                 if (failed.getCause() instanceof GroupException known
                         && known.knowledge() == GroupException.Knowledge.REFUSED) {
-                    warnThatWaitIsUnsupported(known);
-                    return UNSUPPORTED;
+                    return new PhaseTwo.Progress(
+                            false, "the group refused to wait for them: " + known.getMessage(), "");
                 }
                 transaction.deadline().sleepUntil(host.nanoTime() + RETRY_NANOS);
             } catch (TimeoutException timedOut) {
@@ -86,14 +84,5 @@ record ServicesPhaseTwo(GlobalTransaction transaction) {
             }
         }
         return last;
-    }
-
-    private void warnThatWaitIsUnsupported(GroupException refusal) {
-        if (transaction.environment().warnings().isFirstOccurrence("phase two")) {
-            LOG.warn(
-                    "commit() does not wait for the services of a transaction, so a read right after it may miss their"
-                            + " work. Upgrade the group's nodes to this client's Nemcon version: {}",
-                    refusal.getMessage());
-        }
     }
 }

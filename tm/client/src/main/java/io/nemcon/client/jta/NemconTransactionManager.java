@@ -24,7 +24,6 @@ import io.nemcon.client.transaction.ThreadTransactions;
 import io.nemcon.client.transaction.TransactionDeadline;
 import io.nemcon.client.transaction.TransactionWaits;
 import io.nemcon.client.transaction.WaitReporter;
-import io.nemcon.client.transaction.Warnings;
 import io.nemcon.client.transaction.Workers;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.node.host.Host;
@@ -116,7 +115,6 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
                 transaction -> new NemconTransaction(transaction, missingAgentWarning),
                 config,
                 metrics,
-                new Warnings(),
                 new ServiceIdentity(config.name(), sessions),
                 inMemory,
                 risks);
@@ -271,7 +269,8 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         if (current != null) {
             throw new IllegalStateException("the thread has " + current + ", so it can't resume " + transaction);
         }
-        if (!(transaction instanceof NemconTransaction ours) || ours.global().environment() != environment) {
+        if (!(transaction instanceof NemconTransaction ours)
+                || ours.global().environment().threadTransactions() != threadTransactions) {
             throw new InvalidTransactionException(transaction + " does not belong to this transaction manager");
         }
         GlobalTransaction resumed = ours.global();

@@ -22,8 +22,6 @@ public record Environment(
         Function<GlobalTransaction, Transaction> jtaFactory,
         JtaConfig config,
         MetricSink metrics,
-
-        Warnings warnings,
         ServiceIdentity identity,
         boolean inMemoryLedger,
         RiskRegistry risks) {

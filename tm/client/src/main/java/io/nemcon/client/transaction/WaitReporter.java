@@ -49,7 +49,7 @@ public final class WaitReporter implements AutoCloseable {
     /** How long a transaction is included in reports after the coordinator last asked for it. */
     private static final long COORDINATOR_REQUEST_TTL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The pause after the coordinator has refused a report, which one without deadlock detection does. */
+    /** The pause after the coordinator has refused a report. */
     private static final long BACKOFF_AFTER_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
@@ -85,8 +85,6 @@ public final class WaitReporter implements AutoCloseable {
     private long lastCutoffNanos;
     private long fastReportingUntilNanos;
     private long backoffUntilNanos;
-    private long noPoolWaitsUntilNanos;
-    private boolean reportedPoolWait;
     private boolean immediateReportRequested;
     private boolean coordinatorHasReport;
     private boolean reportInFlight;
@@ -107,7 +105,6 @@ public final class WaitReporter implements AutoCloseable {
         this.lastQueryNanos = backoffUntilNanos - REPORT_INTERVAL_NANOS;
         this.lastCutoffNanos = backoffUntilNanos - REPORT_THRESHOLD_NANOS;
         this.fastReportingUntilNanos = backoffUntilNanos;
-        this.noPoolWaitsUntilNanos = backoffUntilNanos;
         sessions.onWaitsWanted(notice -> workers.schedule(() -> onCoordinatorNotice(notice, true), 0));
     }
 
@@ -192,7 +189,6 @@ public final class WaitReporter implements AutoCloseable {
         }
         coordinatorHasReport = !parts.isEmpty();
         reportInFlight = true;
-        reportedPoolWait = holders.values().stream().anyMatch(ofPool -> !ofPool.isEmpty());
         sessions.reportWaits(new WaitReport(session, report.detectionRound, parts))
                 .whenComplete((notice, failure) -> workers.schedule(() -> onReportResponse(notice, failure), 0));
     }
@@ -200,7 +196,7 @@ public final class WaitReporter implements AutoCloseable {
     /** Returns no holders if a connection is with somebody else, who may give it back. */
     private List<Gtrid> holdersOfWholePool(BranchFactory pool) {
         int capacity = pool.capacity();
-        if (capacity <= 0 || capacity > WaitReport.HOLDERS_MAX || host.nanoTime() - noPoolWaitsUntilNanos < 0) {
+        if (capacity <= 0 || capacity > WaitReport.HOLDERS_MAX) {
             return List.of();
         }
         List<Gtrid> holders = new ArrayList<>();
@@ -216,11 +212,11 @@ public final class WaitReporter implements AutoCloseable {
         reportInFlight = false;
         if (notice != null) {
             onCoordinatorNotice(notice, false);
-        } else if (Sessions.isRefusal(failure) && reportedPoolWait) {
-            LOG.debug("the group does not detect deadlocks at connection pools", failure);
-            noPoolWaitsUntilNanos = host.nanoTime() + BACKOFF_AFTER_REFUSAL_NANOS;
         } else if (Sessions.isRefusal(failure)) {
-            LOG.debug("the group does not detect deadlocks between databases", failure);
+            LOG.warn(
+                    "the group has refused a report of lock waits, so for {} s a deadlock between databases ends only by a timeout",
+                    TimeUnit.NANOSECONDS.toSeconds(BACKOFF_AFTER_REFUSAL_NANOS),
+                    failure);
             coordinatorHasReport = false;
             backoffUntilNanos = host.nanoTime() + BACKOFF_AFTER_REFUSAL_NANOS;
         }

@@ -283,13 +283,13 @@ class ServiceCallGuaranteesTest {
     }
 
     @Test
-    void commitSucceedsIfOlderCoordinatorCannotWaitForPhaseTwo() throws Exception {
+    void commitSucceedsIfTheGroupRefusesToWaitForPhaseTwo() throws Exception {
         Nemcon caller = openClient("caller", channel -> new ForwardingGroupChannel(channel) {
             @Override
             public CompletableFuture<PhaseTwo.Progress> awaitPhaseTwo(PhaseTwo.Wait request) {
                 events.add("asked");
                 return CompletableFuture.failedFuture(
-                        new GroupException(GroupException.Knowledge.REFUSED, "unknown request"));
+                        new GroupException(GroupException.Knowledge.REFUSED, "not permitted"));
             }
         });
         caller.transactionManager().begin();
