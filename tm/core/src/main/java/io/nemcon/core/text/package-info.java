@@ -1,5 +1,5 @@
 /**
- * Formats values for messages, in the same way in all modules.
+ * Formats values and compares names for messages, in the same way in all modules.
  *
  * <p>Imports nothing of the project. Start reading at {@link io.nemcon.core.text.Durations}.
  */

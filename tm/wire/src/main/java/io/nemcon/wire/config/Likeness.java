@@ -1,5 +1,6 @@
 package io.nemcon.wire.config;
 
+import io.nemcon.core.text.EditDistance;
 import java.util.Collection;
 import java.util.Locale;
 
@@ -16,30 +17,12 @@ final class Likeness {
         String best = "";
         int least = EDITS_MAX + 1;
         for (String one : known) {
-            int edits = edits(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
+            int edits = EditDistance.between(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
             if (edits < least) {
                 best = one;
                 least = edits;
             }
         }
         return best.isEmpty() ? "" : "; did you mean '" + best + "'?";
-    }
-
-    /** Levenshtein distance: how many letters must be added, removed or changed. */
-    private static int edits(String from, String to) {
-        int[] above = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            above[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int[] row = new int[to.length() + 1];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int changed = above[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(changed, 1 + Math.min(above[j], row[j - 1]));
-            }
-            above = row;
-        }
-        return above[to.length()];
     }
 }

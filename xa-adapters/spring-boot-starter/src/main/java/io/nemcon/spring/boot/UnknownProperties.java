@@ -3,6 +3,7 @@ package io.nemcon.spring.boot;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.core.text.EditDistance;
 import io.nemcon.spring.boot.datasource.DatabaseProperties;
 import io.nemcon.spring.boot.datasource.NamedDatabases;
 import io.nemcon.spring.boot.datasource.PropertyNames;
@@ -12,7 +13,6 @@ import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -199,25 +199,8 @@ final class UnknownProperties {
         }
     }
 
-    /** Counts the letters and digits that are missing, extra, wrong, or swapped with their neighbour. */
+    /** Counts the typing errors in letters and digits. Separators do not count. */
     private static int distance(ConfigurationPropertyName first, ConfigurationPropertyName second) {
-        String from = PropertyNames.letters(first);
-        String to = PropertyNames.letters(second);
-        int[][] edits = new int[from.length() + 1][to.length() + 1];
-        Arrays.setAll(edits[0], column -> column);
-        for (int i = 1; i <= from.length(); i++) {
-            edits[i][0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = edits[i - 1][j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                edits[i][j] = Math.min(replaced, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
-                if (i > 1
-                        && j > 1
-                        && from.charAt(i - 1) == to.charAt(j - 2)
-                        && from.charAt(i - 2) == to.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[from.length()][to.length()];
+        return EditDistance.between(PropertyNames.letters(first), PropertyNames.letters(second));
     }
 }
