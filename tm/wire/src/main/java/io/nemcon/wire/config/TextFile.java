@@ -12,16 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
-/**
- * Reads small text files as editors and shells save them: UTF-8, or UTF-16 as Windows has it, with a byte-order mark or
- * without.
- */
+/** Reads small text files as editors and shells save them: in UTF-8, or in UTF-16 with a byte-order mark. */
 public final class TextFile {
 
     private static final int BYTES_MAX = 1 << 20;
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private static final Pattern SECRET_COMMENT = Pattern.compile("#+(\\s.*)?", Pattern.DOTALL);
 
@@ -29,14 +25,11 @@ public final class TextFile {
 
     /** @throws IOException with a sentence that says what is wrong with the file */
     public static String read(Path file) throws IOException {
-        byte[] bytes = bytes(file);
-        Charset charset = charset(bytes);
-        try {
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        } catch (CharacterCodingException otherCharset) {
-            return readWithForeignComments(bytes);
+        String text = decode(bytes(file));
+        if (text.contains("\0")) {
+            throw new IOException("it has zero bytes, like UTF-16 without a byte-order mark: save the file in UTF-8");
         }
+        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 
     /**
@@ -102,44 +95,16 @@ public final class TextFile {
         }
     }
 
-    /**
-     * Detects the encoding. UTF-16 shows by its byte-order mark, or by a zero beside the first character, which is a
-     * letter, a digit or a sign.
-     */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 2) {
-            return StandardCharsets.UTF_8;
+    /** The byte-order mark of UTF-16 begins with a byte that UTF-8 never has. Its decoder reads the order from it. */
+    private static String decode(byte[] bytes) throws IOException {
+        boolean isUtf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+        Charset charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        ByteBuffer input = ByteBuffer.wrap(bytes);
+        try {
+            return charset.newDecoder().decode(input).toString();
+        } catch (CharacterCodingException malformed) {
+            int line = new String(bytes, 0, input.position(), charset).split("\\R", -1).length;
+            throw new IOException("line " + line + " is not in " + charset + ": save the file in UTF-8", malformed);
         }
-        int first = Byte.toUnsignedInt(bytes[0]);
-        int second = Byte.toUnsignedInt(bytes[1]);
-        if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return first == 0xFE && second == 0xFF || first == 0 && second != 0
-                ? StandardCharsets.UTF_16BE
-                : StandardCharsets.UTF_8;
-    }
-
-    /**
-     * Reads a file in another encoding if only its comments have letters outside ASCII. Anywhere else it would matter
-     * which letters they are, and nobody can say.
-     */
-    private static String readWithForeignComments(byte[] bytes) throws IOException {
-        List<String> lines =
-                new String(bytes, StandardCharsets.ISO_8859_1).lines().toList();
-        int foreign = IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).chars().anyMatch(c -> c > 0x7F))
-                .filter(i -> !isComment(lines.get(i)))
-                .findFirst()
-                .orElse(-1);
-        if (foreign >= 0) {
-            throw new IOException("line " + (foreign + 1) + " is not in UTF-8: save the file in that encoding");
-        }
-        return String.join("\n", lines);
-    }
-
-    private static boolean isComment(String line) {
-        String text = line.strip();
-        return text.startsWith("#") || text.startsWith("!");
     }
 }

@@ -2,7 +2,7 @@
 // Configuration of all processes of Nemcon: one properties file, with the environment and the command line over it. All
 // faults are reported at once.
 //
-// - Files are in UTF-8 or UTF-16.
+// - Files are in UTF-8, or in UTF-16 with a byte-order mark.
 // - Around a number, time, address or path quotes are ignored, as is a "# comment" behind it. In names, users and
 // secrets
 //   both may be meant, so they count as text, and a warning says so.

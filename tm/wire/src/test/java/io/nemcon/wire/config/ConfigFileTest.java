@@ -85,7 +85,7 @@ class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,''", "UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF", "UTF-16LE,''", "UTF-16BE,''"})
+    @CsvSource({"UTF-8,''", "UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF"})
     void aFileIsReadWhateverItsEditorSavedItAs(String charset, String mark) throws Exception {
         String text = mark + "node.listen=127.0.0.1:7650\r\nnode.secret=schl\u00FCssel\r\n";
 
@@ -96,16 +96,17 @@ class ConfigFileTest {
         assertThat(values.get(Key.SECRET)).isEqualTo("schl\u00FCssel");
     }
 
-    @Test
-    void aForeignEncodingMattersOnlyWhereItIsRead() throws Exception {
-        Path commented = save("# f\u00FCr uns\nnode.listen=127.0.0.1:7650", StandardCharsets.ISO_8859_1);
-        ConfigValues values = read(commented, Map.of());
-        values.check();
-        assertThat(values.get(Key.LISTEN)).isEqualTo("127.0.0.1:7650");
+    @ParameterizedTest
+    @CsvSource({
+        "ISO-8859-1, # f\u00FCr uns, line 2 is not in UTF-8: save the file in UTF-8",
+        "ISO-8859-1, node.secret=schl\u00FCssel, line 2 is not in UTF-8: save the file in UTF-8",
+        "UTF-16LE, node.secret=x, UTF-16 without a byte-order mark",
+        "UTF-16BE, node.secret=x, UTF-16 without a byte-order mark"
+    })
+    void aFileInAnotherEncodingIsRefusedWithTheCause(String charset, String line, String cause) throws Exception {
+        Path file = save("node.listen=127.0.0.1:7650\r\n" + line, Charset.forName(charset));
 
-        Path wrong = save("node.listen=x\nnode.secret=schl\u00FCssel", StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> read(wrong, Map.of()).check())
-                .hasMessageContaining("line 2 is not in UTF-8: save the file in that encoding");
+        assertThatThrownBy(() -> read(file, Map.of()).check()).hasMessageContaining(cause);
     }
 
     @ParameterizedTest
