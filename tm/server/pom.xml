@@ -33,6 +33,7 @@
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-wire</artifactId></dependency>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- Needed by JRaft, which is inside this library's jar. The compiler asks for them too where an application is a
          Java module. -->
     <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId></dependency>
@@ -88,7 +89,7 @@
         <!-- JRaft goes into this jar, with protobuf and metrics-core under names of our own: JRaft's jar has a class in
              protobuf's package, which Java refuses in two modules, and an application can bring any version of both, or
              none. JRaft keeps its names, because it finds its messages and services by them, and people set the levels
-             of its loggers. -->
+             of its loggers. jackson-core goes in under a name of our own too. -->
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
@@ -101,6 +102,7 @@
                   <include>com.alipay.sofa:jraft-core</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.dropwizard.metrics:metrics-core</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>com.google.code.findbugs:jsr305</include>
                 </includes>
               </artifactSet>
@@ -112,6 +114,10 @@
                 <relocation>
                   <pattern>com.codahale.metrics</pattern>
                   <shadedPattern>io.nemcon.server.shaded.com.codahale.metrics</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.core</pattern>
+                  <shadedPattern>io.nemcon.server.shaded.com.fasterxml.jackson.core</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
@@ -135,6 +141,13 @@
                 <filter>
                   <artifact>io.dropwizard.metrics:metrics-core</artifact>
                   <includes><include>com/**</include></includes>
+                </filter>
+                <filter>
+                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <includes>
+                    <include>com/**</include>
+                    <include>META-INF/*-LICENSE</include>
+                  </includes>
                 </filter>
                 <!-- Annotations, which nothing needs at run time. -->
                 <filter>

@@ -36,7 +36,7 @@ final class CuratorPayload {
             throw new IllegalArgumentException("it has no data");
         }
 
-        Map<?, ?> json = object(JsonParser.parse(new String(data, StandardCharsets.UTF_8)));
+        Map<?, ?> json = object(JsonValues.parse(new String(data, StandardCharsets.UTF_8)));
         Map<?, ?> payload = object(json.get("payload"));
         Map<?, ?> metadata = object(payload.get("metadata"));
         FittedLabels labels = FittedLabels.of(TAGS, metadata);

@@ -106,7 +106,7 @@ class LibrariesIT {
                 .contains(rocksDb)
                 .filteredOn(name -> !name.equals(rocksDb)) // no other module of this build has it
                 .isSubsetOf(namesOfThisBuild())
-                .noneMatch(name -> name.matches("(protobuf|metrics|jraft|netty)-.*"));
+                .noneMatch(name -> name.matches("(protobuf|metrics|jraft|netty|jackson)-.*"));
     }
 
     /** As README says it in one line. */
