@@ -34,6 +34,9 @@ module io.nemcon.core {
     exports io.nemcon.core.recovery to
             io.nemcon.agent,
             io.nemcon.xa;
+    exports io.nemcon.core.retry to
+            io.nemcon.client,
+            io.nemcon.wire;
     exports io.nemcon.core.text to
             io.nemcon.agent,
             io.nemcon.client,

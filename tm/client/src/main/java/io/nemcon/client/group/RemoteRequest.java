@@ -3,6 +3,7 @@ package io.nemcon.client.group;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.core.codec.MalformedBytesException;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.LedgerProtocol;
@@ -59,7 +60,7 @@ final class RemoteRequest<T> {
         this.payload = payload;
         this.timeoutNanos = timeout.toNanos();
         this.deadlineNanos = group.host().nanoTime() + timeoutNanos;
-        this.backoff = new Backoff(group.host(), BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
+        this.backoff = new Backoff(group.host()::randomLong, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
     }
 
     /** Completes with the answer, or fails with a {@link GroupException}. */

@@ -1,6 +1,5 @@
 package io.nemcon.client.registry;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Health;
@@ -9,6 +8,7 @@ import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.Life;
 import io.nemcon.core.protocol.RegistryCommand;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
@@ -60,7 +60,7 @@ public final class OwnInstance implements AutoCloseable {
 
     private @Nullable SessionId toldTo;
     private long toldNs;
-    private Backoff backoff;
+    private final Backoff backoff;
 
     /** Why the group refuses the instance at present; null if it does not. */
     private @Nullable String refusal;
@@ -73,7 +73,7 @@ public final class OwnInstance implements AutoCloseable {
         this.numbers = numbers;
         this.key = instance.key();
         this.wanted = instance;
-        this.backoff = new Backoff(host, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
+        this.backoff = new Backoff(host::randomLong, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
     }
 
     /** Returns the name of the service and the id of the instance. */
@@ -290,7 +290,7 @@ public final class OwnInstance implements AutoCloseable {
     }
 
     private void done(SessionId session, RegistryCommand word) {
-        backoff = new Backoff(host, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
+        backoff.reset();
         if (word instanceof RegistryCommand.Deregister) {
             over.complete(null);
             return;

@@ -1,9 +1,9 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class AnnounceUntilAnswered {
         this.sessions = sessions;
         this.session = session;
         this.command = command;
-        this.backoff = new Backoff(sessions.host(), 10, 1_000);
+        this.backoff = new Backoff(sessions.host()::randomLong, 10, 1_000);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Decision;
@@ -9,6 +8,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ final class DecideUntilKnown {
         this.sessions = sessions;
         this.session = session;
         this.command = command;
-        this.backoff = new Backoff(sessions.host(), 10, 2_000);
+        this.backoff = new Backoff(sessions.host()::randomLong, 10, 2_000);
     }
 
     CompletableFuture<Result> outcome() {

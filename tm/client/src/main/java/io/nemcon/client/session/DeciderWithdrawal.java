@@ -1,8 +1,8 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,7 +22,7 @@ final class DeciderWithdrawal extends NumberWindow.Slot {
         this.sessions = sessions;
         this.session = session;
         this.resource = resource;
-        this.backoff = new Backoff(sessions.host(), 20, 1_000);
+        this.backoff = new Backoff(sessions.host()::randomLong, 20, 1_000);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.client.session.SessionDeciders.Registration;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
@@ -14,6 +13,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ public final class Deciders {
         this.sessions = sessions;
         this.reports = reports(CompletionReportBatcher.Pace.SELDOM, reportsMax);
         this.reportsUnderLocks = reports(CompletionReportBatcher.Pace.SOON, reportsMax);
-        this.backoff = new Backoff(sessions.host(), 20, 1_000);
+        this.backoff = new Backoff(sessions.host()::randomLong, 20, 1_000);
         this.keepAgainNanos = sessions.host().nanoTime();
     }
 

@@ -1,6 +1,5 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.Answer;
@@ -9,6 +8,7 @@ import io.nemcon.core.protocol.LockAnswer;
 import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.LockQuery;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.LockNews;
 import java.util.ArrayList;
@@ -261,7 +261,7 @@ public final class LockClaims {
     /** A request that is repeated until it is answered or its session has ended. */
     private abstract class Repeated {
         final LockClaim claim;
-        private final Backoff backoff = new Backoff(sessions.host(), 10, 1_000);
+        private final Backoff backoff = new Backoff(sessions.host()::randomLong, 10, 1_000);
 
         Repeated(LockClaim claim) {
             this.claim = claim;

@@ -1,6 +1,5 @@
 package io.nemcon.client.session;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -10,6 +9,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class SessionOpener {
         this.endless = timeout == null;
         this.beganNanos = host.nanoTime();
         this.giveUpNanos = timeout == null ? 0 : beganNanos + timeout.toNanos();
-        this.backoff = new Backoff(host, 10, 2_000);
+        this.backoff = new Backoff(host::randomLong, 10, 2_000);
         this.secret = new JoinSecret(host.randomLong(), host.randomLong());
         this.command = secret.openSession(
                 config.kind(), config.name(), (int) config.ttl().toMillis());

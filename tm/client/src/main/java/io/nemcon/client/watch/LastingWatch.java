@@ -1,8 +1,8 @@
 package io.nemcon.client.watch;
 
-import io.nemcon.client.group.Backoff;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.Topics;
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.GroupChannel;
 import io.nemcon.node.host.Host;
@@ -51,7 +51,7 @@ public final class LastingWatch implements AutoCloseable {
 
     private @Nullable Attempt current;
     private WatchPoint point = WatchPoint.NOWHERE;
-    private Backoff backoff;
+    private final Backoff backoff;
     private boolean closed;
     private volatile long heardNs;
 
@@ -61,7 +61,7 @@ public final class LastingWatch implements AutoCloseable {
         this.group = group;
         this.topics = topics;
         this.listener = listener;
-        this.backoff = new Backoff(host, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
+        this.backoff = new Backoff(host::randomLong, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
         this.heardNs = host.nanoTime();
     }
 
@@ -190,7 +190,7 @@ public final class LastingWatch implements AutoCloseable {
             }
             point = event.point();
             LastingWatch.this.heardNs = heardNs;
-            backoff = new Backoff(host, BACKOFF_FIRST_MS, BACKOFF_LONGEST_MS);
+            backoff.reset();
             if (fresh || !parts.isEmpty()) {
                 listener.told(new WatchNews(fresh, true, point, parts));
             }

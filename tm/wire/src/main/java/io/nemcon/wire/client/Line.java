@@ -1,5 +1,6 @@
 package io.nemcon.wire.client;
 
+import io.nemcon.core.retry.Backoff;
 import io.nemcon.wire.PushListener;
 import io.nemcon.wire.StateListener;
 import io.nemcon.wire.WireConnection;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +56,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
     private final EventLoop loop;
     private final Dialer dialer;
     private final Consumer<Line> whenClosed;
-    private final ConnectBackoff backoff;
+    private final Backoff backoff;
     private final Listeners listeners;
     private final long steadyNanos;
 
@@ -71,7 +73,10 @@ final class Line implements WireConnection, ClientCalls.Owner {
         this.loop = loop;
         this.dialer = dialer;
         this.whenClosed = whenClosed;
-        this.backoff = new ConnectBackoff(limits.reconnectMin(), limits.reconnectMax());
+        this.backoff = new Backoff(
+                () -> ThreadLocalRandom.current().nextLong(),
+                limits.reconnectMin().toMillis(),
+                limits.reconnectMax().toMillis());
         this.listeners = new Listeners(endpoint);
         this.steadyNanos = limits.reconnectMax().toNanos();
     }
@@ -114,7 +119,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
     /** Ends an attempt that failed for a reason that may pass. */
     void failed(String why) {
         if (state.phase() == Phase.CONNECTING) {
-            down(why, false, backoff.nextNanos());
+            down(why, false, backoff.nextMillis());
         }
     }
 
@@ -137,7 +142,7 @@ final class Line implements WireConnection, ClientCalls.Owner {
      */
     void refused(String why) {
         if (state.phase() == Phase.CONNECTING) {
-            down(why, true, backoff.longestNanos());
+            down(why, true, backoff.longestMillis());
         }
     }
 
@@ -149,16 +154,16 @@ final class Line implements WireConnection, ClientCalls.Owner {
         if (System.nanoTime() - upSinceNanos > steadyNanos) {
             backoff.reset();
         }
-        down(why, false, backoff.nextNanos());
+        down(why, false, backoff.nextMillis());
     }
 
-    private void down(String why, boolean refused, long pauseNanos) {
+    private void down(String why, boolean refused, long pauseMs) {
         State before = state;
         boolean lost = before.phase() == Phase.UP;
         boolean news = lost || !before.lastFailure().equals(why);
         state = new State(Phase.DOWN, null, refused, why);
         channel = null;
-        loop.schedule(this::attempt, pauseNanos, TimeUnit.NANOSECONDS);
+        loop.schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
         if (news) {
             // failed attempts after a loss get no warning of their own: the loss was logged, and the return will be
             boolean worthALine = lost || refused || !wasUp;
