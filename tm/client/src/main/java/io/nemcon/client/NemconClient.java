@@ -3,6 +3,8 @@ package io.nemcon.client;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.context.Propagation;
 import io.nemcon.client.group.EmbeddedGroup;
+import io.nemcon.client.group.Lines;
+import io.nemcon.client.group.ReleaseCheck;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
@@ -177,7 +179,7 @@ final class NemconClient implements Nemcon {
                 config.secretFile(),
                 null);
         WireLimits limits = WireLimits.defaults().withInFlightMax(IN_FLIGHT_MAX);
-        WireLines lines = new WireLines(config.name(), security, limits);
+        Lines lines = new ReleaseCheck(host, new WireLines(config.name(), security, limits));
         return RemoteGroup.forSessions(host, group, new VersionAnnouncer(host, config.name(), lines, risks), risks);
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.admin.group;
 
+import io.nemcon.client.group.ReleaseCheck;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
@@ -75,7 +76,7 @@ public final class GroupClient implements AutoCloseable {
         this.group = new RemoteGroup(
                 Host.real(),
                 new RemoteGroupConfig("operator", nodes, timeout, ANSWER_TIMEOUT, timeout, List.of()),
-                new WireLines("operator", security, WireLimits.defaults()));
+                new ReleaseCheck(Host.real(), new WireLines("operator", security, WireLimits.defaults())));
     }
 
     /** Runs a linearizable read. */

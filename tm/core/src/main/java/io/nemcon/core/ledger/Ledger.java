@@ -158,6 +158,12 @@ public final class Ledger {
         return session != null && session.alive();
     }
 
+    /** Whether the session is known, and was opened by a release without join keys. */
+    public boolean isOfOlderClient(SessionId id) {
+        Session session = sessions.find(id);
+        return session != null && session.joinSecret() == null;
+    }
+
     /** Returns the name of a session, alive or ended; empty if it is not known (any more). */
     public String nameOf(SessionId id) {
         Session session = sessions.find(id);

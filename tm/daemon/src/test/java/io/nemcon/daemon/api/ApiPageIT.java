@@ -3,6 +3,7 @@ package io.nemcon.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.LockCommand;
@@ -58,7 +59,7 @@ class ApiPageIT {
 
     private static void lockOrders() throws Exception {
         Result opened = client.group()
-                .propose(new Command.OpenSession(1, 1, SessionKind.CLIENT, "shop", 600_000))
+                .propose(new JoinSecret(1, 0).openSession(SessionKind.CLIENT, "shop", 600_000))
                 .get();
         LockWant orders = LockWant.exclusive(new LockName("orders"));
         client.group()
@@ -149,7 +150,7 @@ class ApiPageIT {
             assertThat(events.readLine()).isEqualTo("retry: 1000");
             assertThat(events.readLine()).isEmpty();
             client.group()
-                    .propose(new Command.OpenSession(1, 2, SessionKind.CLIENT, "shop", 600_000))
+                    .propose(new JoinSecret(2, 0).openSession(SessionKind.CLIENT, "shop", 600_000))
                     .thenCompose(opened -> client.group()
                             .propose(new Command.FromSession(
                                     new RequestHeader(((Result.SessionOpened) opened).session(), 0, 0, 0),

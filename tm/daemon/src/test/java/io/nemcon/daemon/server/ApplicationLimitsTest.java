@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.calls.CallRequest;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
@@ -279,7 +280,9 @@ class ApplicationLimitsTest {
 
     @Test
     void anApplicationCannotOpenASessionInTheNameOfAnother() throws Exception {
-        Command open = new Command.OpenSession(2, 2, SessionKind.CLIENT, "forged", 600_000, "shop");
+        Command.OpenSession own = new JoinSecret(0, 0).openSession(SessionKind.CLIENT, "forged", 600_000);
+        Command open =
+                new Command.OpenSession(own.keyHigh(), own.keyLow(), own.kind(), own.name(), own.ttlMs(), "shop");
         SessionId session = ((Result.SessionOpened) node.propose("billing", open)).session();
 
         assertThat(node.propose("shop", new Command.EndSession(session, EndReason.CLOSED, 0))

@@ -13,8 +13,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.LedgerProtocol;
@@ -68,7 +68,7 @@ class ApplicationsListTest {
     }
 
     @Test
-    void anOlderClientHasNoVersionAndAnotherCredentialCannotPoseAsIt() throws Exception {
+    void aClientThatHasAnnouncedNothingHasNoVersionAndAnotherCredentialCannotPoseAsIt() throws Exception {
         SessionId session = node.openSession("billing");
 
         assertThat(heartbeat("shop", session)).isNotEmpty();
@@ -134,7 +134,7 @@ class ApplicationsListTest {
         Result opened = node.server()
                 .ledgerNode()
                 .channel("an earlier leader")
-                .propose(new Command.OpenSession(7, 7, SessionKind.CLIENT, "early", 600_000))
+                .propose(new JoinSecret(7, 0).openSession(SessionKind.CLIENT, "early", 600_000))
                 .join();
         assertThat(named("early")).extracting(Application::host).containsOnlyNulls();
 

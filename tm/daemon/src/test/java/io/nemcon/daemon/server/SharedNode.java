@@ -3,6 +3,7 @@ package io.nemcon.daemon.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -128,7 +129,7 @@ final class SharedNode implements AutoCloseable {
     }
 
     SessionId openSession(String name) throws InterruptedException {
-        Command open = new Command.OpenSession(1, ++keys, SessionKind.CLIENT, name, 600_000);
+        Command open = new JoinSecret(++keys, 0).openSession(SessionKind.CLIENT, name, 600_000);
         return ((Result.SessionOpened) propose(name, open)).session();
     }
 

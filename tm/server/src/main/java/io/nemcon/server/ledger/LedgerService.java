@@ -60,6 +60,7 @@ public final class LedgerService implements WireService {
     private final AgentReports reports;
     private final OutboxProblems outboxes;
     private final SessionClients clients;
+    private final OlderClients olderClients;
     private final InstanceRequests instances;
     private final Function<NodeStatus, CompletableFuture<NodeStatus>> machine;
     private volatile Consumer<WirePeer> heartbeatListener = client -> {};
@@ -104,6 +105,7 @@ public final class LedgerService implements WireService {
         this.reports = new AgentReports(host);
         this.outboxes = new OutboxProblems(host);
         this.clients = new SessionClients(host);
+        this.olderClients = new OlderClients(node);
         this.instances = new InstanceRequests(node);
         this.machine = machine;
     }
@@ -185,17 +187,20 @@ public final class LedgerService implements WireService {
     private void answer(WireCall call, GroupChannel channel) {
         long receivedNs = host.nanoTime();
         switch (call.method()) {
-            case LedgerProtocol.PROPOSE ->
+            case LedgerProtocol.PROPOSE -> {
+                olderClients.checkProposal(call.peer(), call.payload());
                 reply(call, channel.propose(call.payload()), result -> {
                     if (result instanceof Result.SessionOpened opened) {
                         clients.seen(opened.session(), call.peer());
                     }
                     return ResultCodec.encode(result);
                 });
+            }
             case LedgerProtocol.QUERY ->
                 reply(call, channel.query(QueryCodec.decode(call.payload())), AnswerCodec::encode);
             case LedgerProtocol.HEARTBEAT -> {
                 SessionId session = LedgerProtocol.decodeSession(call.payload());
+                olderClients.checkHeartbeat(call.peer(), session);
                 reply(call, channel.heartbeat(session), alive -> {
                     if (alive) {
                         clients.seen(session, call.peer());

@@ -2,6 +2,7 @@ package io.nemcon.server.ledger;
 
 import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.calls.CallRequest;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.WaitCodec;
@@ -232,7 +233,7 @@ final class DamagedRequests {
     private Command command() {
         return switch (random.nextInt(12)) {
             case 0 ->
-                new Command.OpenSession(random.nextInt(9), 1, SessionKind.CLIENT, any(TEXTS.subList(0, 8)), 60_000);
+                new JoinSecret(random.nextInt(9), 0).openSession(SessionKind.CLIENT, any(TEXTS.subList(0, 8)), 60_000);
             case 1 -> new Command.EndSession(any(sessions), EndReason.CLOSED, 0);
             case 2 -> new Command.FromOperator("ann", "why", operatorCommand());
             default -> request(sessionCommand());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -173,7 +174,7 @@ class DamagedRequestsIT {
         }
 
         SessionId open(long key) throws Exception {
-            Command opening = new Command.OpenSession(key, 7, SessionKind.CLIENT, "shop", 600_000);
+            Command opening = new JoinSecret(key, 0).openSession(SessionKind.CLIENT, "shop", 600_000);
             return ((Result.SessionOpened) channel.propose(opening).get(60, TimeUnit.SECONDS)).session();
         }
 

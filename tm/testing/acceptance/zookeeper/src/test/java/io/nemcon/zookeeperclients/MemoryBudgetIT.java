@@ -8,6 +8,7 @@ import io.nemcon.admin.GroupNodes;
 import io.nemcon.admin.HealthCheck;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.cli.MainCommand;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -101,7 +102,7 @@ class MemoryBudgetIT {
     }
 
     private static Command opening(long key) {
-        return new Command.OpenSession(key, 0, SessionKind.CLIENT, "app", 3_600_000);
+        return new JoinSecret(key, 0).openSession(SessionKind.CLIENT, "app", 3_600_000);
     }
 
     private SessionId open() {

@@ -1,5 +1,6 @@
 package io.nemcon.torture.world;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
@@ -48,8 +49,8 @@ final class BudgetFiller {
 
     void fill() throws InterruptedException {
         long deadline = System.nanoTime() + FILL_TIMEOUT.toNanos();
-        Command opening = new Command.OpenSession(
-                ThreadLocalRandom.current().nextLong(), 0, SessionKind.CLIENT, "budget-filler", TTL_MS);
+        Command opening = new JoinSecret(ThreadLocalRandom.current().nextLong(), 0)
+                .openSession(SessionKind.CLIENT, "budget-filler", TTL_MS);
         if (!(answer(group.propose(opening)) instanceof Result.SessionOpened opened)) {
             return;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.group.WireLines;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
@@ -141,7 +142,7 @@ class LocksOnProcessesIT {
         assertThat(other.does("unlock own")).contains("does not hold lock own");
         try (GroupChannel group = channel()) {
             Claimant holder = holder(group, "own");
-            Command opening = new Command.OpenSession(8, 9, SessionKind.CLIENT, "stranger", MINUTE_MS);
+            Command opening = new JoinSecret(8, 0).openSession(SessionKind.CLIENT, "stranger", MINUTE_MS);
             SessionId stranger = ((Result.SessionOpened) get(group.propose(opening))).session();
             assertThat(release(group, stranger, holder.claim())).isInstanceOf(Result.Done.class);
             assertThat(holder(group, "own").token())

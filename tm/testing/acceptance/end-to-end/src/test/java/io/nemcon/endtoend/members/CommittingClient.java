@@ -1,5 +1,6 @@
 package io.nemcon.endtoend.members;
 
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -43,7 +44,7 @@ final class CommittingClient {
 
     CommittingClient(GroupChannel group) {
         this.group = group;
-        Command opening = new Command.OpenSession(1, System.nanoTime(), SessionKind.CLIENT, "shop", TTL_MS);
+        Command opening = new JoinSecret(System.nanoTime(), 0).openSession(SessionKind.CLIENT, "shop", TTL_MS);
         this.session = ((Result.SessionOpened) get(group.propose(opening))).session();
         this.status = (Answer.Status) get(group.query(new Query.Status()));
     }

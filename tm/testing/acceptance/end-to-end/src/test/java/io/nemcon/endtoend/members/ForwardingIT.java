@@ -10,6 +10,7 @@ import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -74,7 +75,7 @@ class ForwardingIT extends EndToEnd {
     }
 
     private static SessionId openSession(RemoteGroup channel, int ttlMs) {
-        Command open = new Command.OpenSession(1, 1, SessionKind.CLIENT, "shop", ttlMs);
+        Command open = new JoinSecret(1, 0).openSession(SessionKind.CLIENT, "shop", ttlMs);
         return ((Result.SessionOpened) get(channel.propose(open))).session();
     }
 
@@ -147,7 +148,7 @@ class ForwardingIT extends EndToEnd {
         // A session whose own connection closes later shows when the grace period is over.
         RemoteGroup direct = channel("direct", SECRET);
         SessionId other = ((Result.SessionOpened)
-                        get(direct.propose(new Command.OpenSession(2, 2, SessionKind.CLIENT, "direct", 600_000))))
+                        get(direct.propose(new JoinSecret(2, 0).openSession(SessionKind.CLIENT, "direct", 600_000))))
                 .session();
         assertThat(get(direct.heartbeat(other))).isTrue();
         direct.close();
