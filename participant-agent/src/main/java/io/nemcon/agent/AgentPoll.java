@@ -5,7 +5,6 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.text.Durations;
-import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.util.Collection;
 import java.util.List;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Notifications may get lost, and an agent that is replaced by another one gets none. The poll is therefore the
  * reliable way for an agent to learn that its role (active or standby) has changed, that its resource is suspended, or
- * that work has arrived while it is in idle mode. Nodes of an older release refuse the query, and then every agent
- * registers again instead.
+ * that work has arrived while it is in idle mode.
  */
 final class AgentPoll {
 
@@ -100,9 +98,7 @@ final class AgentPoll {
 
     private void onFailure(List<ResourceAgent> polledAgents, @Nullable Throwable failure) {
         schedulePoll(INTERVAL_MS);
-        boolean refused = failure instanceof GroupException groupFailure
-                && groupFailure.knowledge() == GroupException.Knowledge.REFUSED;
-        if (refused || failure == null) {
+        if (failure == null) {
             polledAgents.forEach(ResourceAgent::registerAgain);
         } else {
             polledAgents.forEach(agent -> agent.onPollFailure(failure));

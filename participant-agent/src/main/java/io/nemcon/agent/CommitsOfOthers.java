@@ -53,8 +53,8 @@ final class CommitsOfOthers {
             return true;
         }
         PrimaryAnswer.Counters known =
-                coordinator.queryIfKnown(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
-        boolean due = known != null && !known.all().isEmpty() && (hasRecovered || hasUncountedCrash(known));
+                coordinator.query(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
+        boolean due = !known.all().isEmpty() && (hasRecovered || hasUncountedCrash(known));
         String failure = due && !check.isRestoredOrReplaced() ? step() : "";
         if (!failure.isEmpty() && ++failedAttempts < ATTEMPTS_MAX) {
             return false;
@@ -66,7 +66,7 @@ final class CommitsOfOthers {
                     resource,
                     failure);
         }
-        handledCrashIndex = known == null ? 0 : known.lastCrashIndex();
+        handledCrashIndex = known.lastCrashIndex();
         mayHaveCrash = false;
         hasRecovered = false;
         failedAttempts = 0;

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a recovery agent's requests and queries to the coordinator group, and waits for each response with a timeout.
@@ -26,12 +25,6 @@ final class CoordinatorCalls {
 
     /** A fallback timeout for one call. Normally the channel's own deadline expires first. */
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
-
-    /**
-     * How long to wait for the ledger's version to be raised. The leader raises it within a second once every node
-     * supports the new version.
-     */
-    private static final long VERSION_UPGRADE_TIMEOUT_MS = 10_000;
 
     private static final long RETRY_DELAY_MS = 50;
 
@@ -53,36 +46,11 @@ final class CoordinatorCalls {
     Result request(SessionCommand command) throws GroupUnreachableException, InterruptedException {
         Result result = requireLiveSession(await(port.request(command)));
         if (result instanceof Result.Refused refused) {
-            throw new GroupUnreachableException("the group refused: " + refused.why());
+            throw new GroupUnreachableException(
+                    "the group refused: " + refused.why(),
+                    new GroupException(GroupException.Knowledge.REFUSED, refused.why()));
         }
         return result;
-    }
-
-    /**
-     * Like {@link #request}, but returns {@link Result.Refused} for a command that the ledger's version does not
-     * support. Retries briefly if a version that supports it is about to take effect, as in an embedded ledger that an
-     * older release has written.
-     */
-    Result requestIfKnown(SessionCommand command) throws GroupUnreachableException, InterruptedException {
-        long sinceNanos = port.host().nanoTime();
-        while (true) {
-            try {
-                return requireLiveSession(await(port.request(command)));
-            } catch (GroupUnreachableException failed) {
-                Throwable cause = failed.getCause();
-                GroupException.Knowledge knowledge =
-                        cause instanceof GroupException groupFailure ? groupFailure.knowledge() : null;
-                if (knowledge == GroupException.Knowledge.REFUSED) {
-                    return new Result.Refused(String.valueOf(failed.getMessage()));
-                }
-                boolean timedOut = port.host().nanoTime() - sinceNanos
-                        >= TimeUnit.MILLISECONDS.toNanos(Math.min(VERSION_UPGRADE_TIMEOUT_MS, timeoutMs));
-                if (knowledge != GroupException.Knowledge.NOT_DONE || timedOut) {
-                    throw failed;
-                }
-            }
-            sleepBeforeRetry();
-        }
     }
 
     void sleepBeforeRetry() throws InterruptedException {
@@ -106,19 +74,6 @@ final class CoordinatorCalls {
         return type.cast(await(port.query(query)));
     }
 
-    /** Like {@link #query}, but returns null if the nodes run an older release that does not support the query. */
-    <A extends Answer> @Nullable A queryIfKnown(Query query, Class<A> type)
-            throws GroupUnreachableException, InterruptedException {
-        try {
-            return query(query, type);
-        } catch (GroupUnreachableException failed) {
-            if (isRefusal(failed)) {
-                return null;
-            }
-            throw failed;
-        }
-    }
-
     /**
      * Returns the decided but unfinished branches of a resource. The usual query is refused for a restored database, to
      * stop agents that would not hold its branches.
@@ -127,17 +82,15 @@ final class CoordinatorCalls {
         try {
             return query(new Query.Unfinished(resource), Answer.Unfinished.class);
         } catch (GroupUnreachableException failed) {
-            Answer.Unfinished whileHeld = isRefusal(failed)
-                    ? queryIfKnown(new RestoreQuery.UnfinishedWhileHeld(resource), Answer.Unfinished.class)
-                    : null;
-            if (whileHeld == null) {
+            if (!isRefusal(failed)) {
                 throw failed;
             }
-            return whileHeld;
+            return query(new RestoreQuery.UnfinishedWhileHeld(resource), Answer.Unfinished.class);
         }
     }
 
-    private static boolean isRefusal(GroupUnreachableException failed) {
+    /** Whether the group has answered with a refusal, as opposed to not answering. */
+    static boolean isRefusal(GroupUnreachableException failed) {
         return failed.getCause() instanceof GroupException refused
                 && refused.knowledge() == GroupException.Knowledge.REFUSED;
     }
@@ -171,9 +124,6 @@ final class CoordinatorCalls {
     }
 
     GroupId queryGroupId() throws GroupUnreachableException, InterruptedException {
-        Answer.Group response = queryIfKnown(new Query.Group(), Answer.Group.class);
-        return response != null
-                ? response.group()
-                : query(new Query.Status(), Answer.Status.class).group();
+        return query(new Query.Group(), Answer.Group.class).group();
     }
 }

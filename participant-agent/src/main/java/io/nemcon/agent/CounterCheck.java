@@ -105,8 +105,8 @@ final class CounterCheck<X extends Exception> {
 
     private List<Counter> queryCounters() throws GroupUnreachableException, InterruptedException {
         PrimaryAnswer.Counters known =
-                coordinator.queryIfKnown(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
-        foundLivingWriter = known != null && !known.ofLivingSessions().isEmpty();
-        return known == null ? List.of() : known.all();
+                coordinator.query(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
+        foundLivingWriter = !known.ofLivingSessions().isEmpty();
+        return known.all();
     }
 }

@@ -121,8 +121,8 @@ final class CounterRow {
         if (session != null && (wanted || (first && unreported != null))) {
             if (before == null || first) {
                 PrimaryAnswer.Counters known =
-                        coordinator.queryIfKnown(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
-                if (known == null || !known.supported()) {
+                        coordinator.query(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
+                if (!known.supported()) {
                     unreported = null;
                     return Progress.UNSUPPORTED;
                 }

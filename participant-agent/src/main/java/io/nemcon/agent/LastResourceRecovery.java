@@ -40,9 +40,6 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastResourceRecovery.class);
 
-    /** The delay before the next query to a coordinator whose ledger version does not support last resource commit. */
-    private static final long UNSUPPORTED_RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /** How long decision lookups may keep failing before the resource is handed over to another agent. */
     private static final long HANDOVER_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -64,7 +61,6 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
     private final UnreportedCommits unreportedCommits;
     private final GroupId groupId;
     private final DuplicateLogFilter logFilter;
-    private long skipQueriesUntilNanos;
 
     /**
      * In-doubt transactions whose lookup gave no outcome, with the most recently tried one last. They are retried after
@@ -100,7 +96,6 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
         this.unreportedCommits = new UnreportedCommits(this, resource.name(), records, groupId, hasUrgentWork);
         this.groupId = groupId;
         this.logFilter = logFilter;
-        this.skipQueriesUntilNanos = host.nanoTime();
     }
 
     /** Compares the database's identity and state with the coordinator's record of them. */
@@ -124,9 +119,6 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
      */
     int resolveAndReportOutcomes(RestoreCheck check, boolean mayOweReports)
             throws GroupUnreachableException, InterruptedException {
-        if (host.nanoTime() - skipQueriesUntilNanos < 0) {
-            return 0;
-        }
         List<Gtrid> ended = findEndedSessions();
         boolean more = resolveInDoubtTransactions(check);
         // After a failure the connection may lead to another server, whose sessions have to be checked again.
@@ -322,14 +314,9 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
     }
 
     private List<Answer.OutcomeOf> queryTransactionsToResolve() throws GroupUnreachableException, InterruptedException {
-        Answer.Outcomes open =
-                coordinator.queryIfKnown(new DeciderQuery.ToSettle(resource.name()), Answer.Outcomes.class);
-        if (open == null) {
-            // Nodes of an older release do not support last resources.
-            skipQueriesUntilNanos = host.nanoTime() + UNSUPPORTED_RETRY_DELAY_NANOS;
-            return List.of();
-        }
-        return open.outcomes();
+        return coordinator
+                .query(new DeciderQuery.ToSettle(resource.name()), Answer.Outcomes.class)
+                .outcomes();
     }
 
     /**
@@ -338,9 +325,8 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
      */
     private void reportCommitsOnRestartedServers()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        Answer.Outcomes owed =
-                coordinator.queryIfKnown(new DeciderQuery.ReportsOwed(resource.name()), Answer.Outcomes.class);
-        for (Answer.OutcomeOf first : owed == null ? List.<Answer.OutcomeOf>of() : owed.outcomes()) {
+        Answer.Outcomes owed = coordinator.query(new DeciderQuery.ReportsOwed(resource.name()), Answer.Outcomes.class);
+        for (Answer.OutcomeOf first : owed.outcomes()) {
             unreportedCommits.reportHighestCommitMarkers(first.gtrid());
         }
     }
@@ -386,7 +372,7 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
             List<Gtrid> gtrids = commits.transactions().stream()
                     .map(DeciderCommand.CommittedThere::gtrid)
                     .toList();
-            coordinator.requestIfKnown(new DeciderCommand.UsedDatabases(gtrids, List.of(resource.name())));
+            coordinator.request(new DeciderCommand.UsedDatabases(gtrids, List.of(resource.name())));
         }
     }
 

@@ -215,7 +215,7 @@ public final class ParticipantAgent implements AutoCloseable {
                                     port, coordinator, resource, position, agent == null ? null : agent.counterRow()))
                     .refusalReason();
         } catch (GroupUnreachableException unreachable) {
-            if (!position.showsLostCommits()) {
+            if (!position.showsLostCommits() && !CoordinatorCalls.isRefusal(unreachable)) {
                 return "";
             }
             return "resource " + resource

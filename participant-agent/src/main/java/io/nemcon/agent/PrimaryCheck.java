@@ -69,8 +69,8 @@ final class PrimaryCheck<X extends Exception> {
         long claimedNanos = beganNanos - REPEAT_INTERVAL_NANOS;
         while (true) {
             PrimaryAnswer.Servers known =
-                    coordinator.queryIfKnown(new DeciderQuery.Servers(resource, null), PrimaryAnswer.Servers.class);
-            if (known == null || !known.bindable() || known.primaryId().equals(server)) {
+                    coordinator.query(new DeciderQuery.Servers(resource, null), PrimaryAnswer.Servers.class);
+            if (!known.bindable() || known.primaryId().equals(server)) {
                 return "";
             }
             if (known.isRefused(server)) {

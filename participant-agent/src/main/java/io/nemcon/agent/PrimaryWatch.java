@@ -7,7 +7,6 @@ import io.nemcon.core.protocol.Answer.PrimaryAnswer.Role;
 import io.nemcon.core.protocol.DeciderCommand.ServerFound;
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.Result;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,9 +25,6 @@ final class PrimaryWatch {
 
     private static final int LOOKS_MAX = 2;
 
-    /** The interval at which an agent asks again while the group is too old to bind resources. */
-    private static final long RETRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     private final AgentPort port;
     private final CoordinatorCalls coordinator;
     private final RecoverableResource resource;
@@ -40,9 +36,6 @@ final class PrimaryWatch {
     /** The server that the agent has checked last; empty if there is none. */
     private String checked = "";
 
-    /** When the group was found to be too old; null if it was not. */
-    private @Nullable Long unsupportedNanos;
-
     PrimaryWatch(AgentPort port, CoordinatorCalls coordinator, RecoverableResource resource) {
         this.port = port;
         this.coordinator = coordinator;
@@ -52,10 +45,6 @@ final class PrimaryWatch {
     /** See {@link ParticipantAgent#primaryChanges}. */
     long changes() {
         return changes.get();
-    }
-
-    boolean isRetryDue() {
-        return unsupportedNanos != null && port.host().nanoTime() - unsupportedNanos >= RETRY_INTERVAL_NANOS;
     }
 
     PrimaryCheck<ResourceUnreachableException> newCheck() {
@@ -78,11 +67,9 @@ final class PrimaryWatch {
     boolean report() throws GroupUnreachableException, InterruptedException {
         boolean checkNeeded = false;
         for (int left = port.isEmbedded() || !resource.tellsServer() ? 0 : ATTEMPTS_MAX; left > 0; left--) {
-            PrimaryAnswer.Servers known = coordinator.queryIfKnown(
+            PrimaryAnswer.Servers known = coordinator.query(
                     new DeciderQuery.Servers(resource.name(), port.session()), PrimaryAnswer.Servers.class);
-            boolean unsupported = known == null || !known.bindable() && known.version() == 0;
-            unsupportedNanos = unsupported ? port.host().nanoTime() : null;
-            if (known == null || !known.bindable()) {
+            if (!known.bindable()) {
                 break;
             }
             checkNeeded |= noteChange(known);

@@ -407,12 +407,8 @@ final class RecoveryRound {
         for (int from = 0; from < step.gtrids().size(); from += DeciderCommand.Settle.GTRIDS_MAX) {
             int to = Math.min(step.gtrids().size(), from + DeciderCommand.Settle.GTRIDS_MAX);
             List<Gtrid> gtrids = step.gtrids().subList(from, to);
-            Result result = coordinator.requestIfKnown(new DeciderCommand.Settle(
+            Result result = coordinator.request(new DeciderCommand.Settle(
                     resource.name(), gtrids, step.lastResources().subList(from, to)));
-            // Before ledger version 7, the coordinator asks every database.
-            if (result instanceof Result.Refused) {
-                result = coordinator.request(new DeciderCommand.Settle(resource.name(), gtrids));
-            }
             if (!(result instanceof Result.Outcomes part) || part.outcomes().size() != to - from) {
                 throw new GroupUnreachableException(
                         "the agent asked the group to query the last resources, and got an unexpected answer: "

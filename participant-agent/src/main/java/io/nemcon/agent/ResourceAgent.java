@@ -410,7 +410,7 @@ final class ResourceAgent implements AutoCloseable {
                 }
                 health.recordRole(active);
             }
-            if (registers || notified || primaryWatch.isRetryDue()) {
+            if (registers || notified) {
                 reportOnPrimary();
             }
             int remaining = active && !tryIdleScan() ? runRecoveryRound(incident != 0) : 0;

@@ -122,10 +122,10 @@ final class RestoreDetector {
             ok = evidence.isEmpty();
             incident = ok ? 0 : openRestoreIncident(resource, evidence);
         }
-        // Before ledger version 7 the coordinator refuses this request, and works without it.
-        boolean admitted = serverIncarnation != 0
-                && coordinator.requestIfKnown(new DeciderCommand.Admitted(resource, serverIncarnation, number))
-                        instanceof Result.Done;
+        boolean admitted = serverIncarnation != 0;
+        if (admitted) {
+            coordinator.request(new DeciderCommand.Admitted(resource, serverIncarnation, number));
+        }
         if (ok) {
             incident = admitted ? awaitCommitReportsAndFindIncident(resource) : findIncidentOpenedMeanwhile(resource);
             if (incident == 0) {
@@ -172,13 +172,11 @@ final class RestoreDetector {
             ResourceName resource, Position<X> position, CounterCheck<X> counters)
             throws X, GroupUnreachableException, InterruptedException {
         Answer.LogPosition reached =
-                coordinator.queryIfKnown(new DeciderQuery.LogPosition(resource), Answer.LogPosition.class);
+                coordinator.query(new DeciderQuery.LogPosition(resource), Answer.LogPosition.class);
         String evidence = position.lostCommits();
-        if (reached != null) {
-            position.reportCommitsTo(new CommitReports(port, resource));
-            if (evidence.isEmpty() && reached.timeline() != 0) {
-                evidence = position.lostCommit(reached.timeline(), reached.position());
-            }
+        position.reportCommitsTo(new CommitReports(port, resource));
+        if (evidence.isEmpty() && reached.timeline() != 0) {
+            evidence = position.lostCommit(reached.timeline(), reached.position());
         }
         return evidence.isEmpty() ? counters.findLoss() : evidence;
     }
@@ -205,9 +203,9 @@ final class RestoreDetector {
         long untilNanos = port.host().nanoTime() + commitReportsTimeout.toNanos();
         while (true) {
             Answer.Deciders awaited =
-                    coordinator.queryIfKnown(new DeciderQuery.ReportsAwaited(resource), Answer.Deciders.class);
+                    coordinator.query(new DeciderQuery.ReportsAwaited(resource), Answer.Deciders.class);
             long incident = findOpenRestoreIncident(resource);
-            if (incident != 0 || awaited == null || awaited.silent().isEmpty() || commitReportsTimeout.isZero()) {
+            if (incident != 0 || awaited.silent().isEmpty() || commitReportsTimeout.isZero()) {
                 return incident;
             }
             if (port.host().nanoTime() - untilNanos >= 0) {
@@ -280,9 +278,7 @@ final class RestoreDetector {
         if (mayRecord && result instanceof Result.OtherDatabase replaced) {
             result = recordOrCompareIdentity(resource, database, replaced.known());
         }
-        if (!(result instanceof Result.Refused)) {
-            position.timelinesTaken();
-        }
+        position.timelinesTaken();
         return new Mismatch(
                 mayRecord && result instanceof Result.OtherDatabase other
                         ? describeIdentityMismatch(resource, database, other)
@@ -305,13 +301,10 @@ final class RestoreDetector {
                 .allMatch(row -> row.resource().equals(resource) && row.unfinished() == 0 && row.incidentsOpen() == 0);
     }
 
-    /**
-     * Asks the coordinator to record this database's identity, or to compare it with the recorded one. Ledger version 1
-     * records no identities, and refuses the request.
-     */
+    /** Asks the coordinator to record this database's identity, or to compare it with the recorded one. */
     private Result recordOrCompareIdentity(ResourceName resource, String database, String previousIdentity)
             throws GroupUnreachableException, InterruptedException {
-        return coordinator.requestIfKnown(new SessionCommand.Recognize(resource, database, previousIdentity));
+        return coordinator.request(new SessionCommand.Recognize(resource, database, previousIdentity));
     }
 
     private String describeIdentityMismatch(ResourceName resource, String database, Result.OtherDatabase other) {

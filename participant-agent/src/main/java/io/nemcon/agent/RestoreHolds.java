@@ -74,17 +74,16 @@ final class RestoreHolds {
         }
     }
 
-    /** The result is empty if the nodes run a release that holds no branches. */
     private Map<Listed, Clearance> ask(List<Listed> branches) throws GroupUnreachableException, InterruptedException {
         Map<Listed, Clearance> clearances = new LinkedHashMap<>();
         for (int from = 0; from < branches.size(); from += RestoreQuery.BRANCHES_MAX) {
             List<Listed> part = branches.subList(from, Math.min(branches.size(), from + RestoreQuery.BRANCHES_MAX));
-            Answer.Clearances answer = coordinator.queryIfKnown(
+            Answer.Clearances answer = coordinator.query(
                     new RestoreQuery.MayCommit(
                             resource.name(),
                             part.stream().map(RestoreHolds::idOf).toList()),
                     Answer.Clearances.class);
-            for (int i = 0; answer != null && i < part.size(); i++) {
+            for (int i = 0; i < part.size(); i++) {
                 clearances.put(part.get(i), answer.clearances().get(i));
             }
         }

@@ -129,29 +129,6 @@ class AgentStepDownTest {
         shopAgent.close();
     }
 
-    /** The ledger's version is raised shortly after the start, and work may begin before that. */
-    @Test
-    void embeddedLedgerFromFirstReleaseAcceptsWorkImmediatelyAfterUpgrade() throws Exception {
-        node.close();
-        LedgerVersions first = new LedgerVersions(LedgerVersions.FIRST, command -> LedgerVersions.FIRST);
-        Path old = folder.resolve("old");
-        startNode(LedgerNodeConfig.embedded().withVersions(first), old).close();
-
-        try (LedgerNode upgraded = startNode(LedgerNodeConfig.embedded(), old)) {
-            FakeClientProcess app = new FakeClientProcess(upgraded, "app", 3);
-            assertThat(ParticipantAgent.of(app)
-                            .refusal(correctDatabase.name(), databaseAtTransactionNumber(5, "cluster 7001")))
-                    .isEmpty();
-        }
-    }
-
-    private static LedgerNode startNode(LedgerNodeConfig config, Path folder) throws Exception {
-        LedgerNode opened = new LedgerNode(Host.real(), config, new LocalLog(LocalLogConfig.of(folder)), cause -> {});
-        opened.start();
-        opened.leading().get(20, TimeUnit.SECONDS);
-        return opened;
-    }
-
     private static Position<RuntimeException> databaseAtTransactionNumber(long number, String database) {
         return new Position<>() {
             @Override

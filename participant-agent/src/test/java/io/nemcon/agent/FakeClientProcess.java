@@ -48,8 +48,8 @@ final class FakeClientProcess implements AgentPort {
     /** Whether notifications for its agents get lost. */
     volatile boolean dropNotifications;
 
-    /** Queries that the nodes refuse, as those of an older release do. */
-    volatile Predicate<Query> unsupportedQueries = query -> false;
+    /** Queries that the nodes refuse, as they do if the credential does not allow them. */
+    volatile Predicate<Query> refusedQueries = query -> false;
 
     /** Whether all its queries fail. */
     volatile boolean coordinatorUnreachable;
@@ -160,11 +160,11 @@ final class FakeClientProcess implements AgentPort {
     @Override
     public CompletableFuture<Answer> query(Query query) {
         sentQueries.add(query);
-        if (coordinatorUnreachable || unsupportedQueries.test(query)) {
+        if (coordinatorUnreachable || refusedQueries.test(query)) {
             return CompletableFuture.failedFuture(
                     coordinatorUnreachable
                             ? new GroupException(GroupException.Knowledge.NOT_DONE, "no connection")
-                            : new GroupException(GroupException.Knowledge.REFUSED, "unknown query"));
+                            : new GroupException(GroupException.Knowledge.REFUSED, "not allowed"));
         }
         return channel.query(query);
     }

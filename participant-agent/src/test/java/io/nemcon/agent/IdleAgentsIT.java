@@ -151,8 +151,8 @@ class IdleAgentsIT {
     }
 
     @Test
-    void standbyAgentTakesOverByRegisteringAgainIfOlderNodesRefusePolls() {
-        secondProcess.unsupportedQueries = query -> query instanceof Query.Agents || query instanceof Query.Group;
+    void standbyAgentTakesOverByRegisteringAgainIfItsPollsAreRefused() {
+        secondProcess.refusedQueries = Query.Agents.class::isInstance;
         secondProcess.dropNotifications = true;
         ParticipantAgent active = startAgentIn(firstProcess);
         ParticipantAgent standby = startAgentIn(secondProcess);

@@ -119,10 +119,18 @@ class RestoreHoldsTest {
     }
 
     @Test
-    void itIsCommittedWithoutAnIncidentIfTheNodesAreOfAnEarlierRelease() throws Exception {
-        agentProcess.unsupportedQueries = RestoreQuery.class::isInstance;
+    void itStaysPreparedWhileTheGroupRefusesToSayWhetherItMayBeCommitted() throws Exception {
+        agentProcess.refusedQueries = RestoreQuery.class::isInstance;
+        agent.register(orders);
 
-        assertCommittedWithoutIncident();
+        eventually()
+                .until(() -> agentProcess.sentQueries.stream()
+                                .filter(RestoreQuery.class::isInstance)
+                                .count()
+                        > 1);
+
+        assertThat(orders.receivedCommands).isEmpty();
+        assertThat(orders.isPrepared(branch.toString())).isTrue();
     }
 
     private void assertCommittedWithoutIncident() throws Exception {

@@ -23,7 +23,6 @@ import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
 import io.nemcon.node.recent.OutboxProblem;
-import io.nemcon.node.recent.ReportHistory;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -173,8 +172,7 @@ public final class HealthCheck {
     private long listeningMs(List<ResourceView> databases) throws AskFailedException, InterruptedException {
         for (ResourceView database : databases) {
             if (database.report() == null && database.row().agentCount() > 0) {
-                ReportHistory history = client.history(database.row().resource());
-                return history == null ? 0 : history.keptMs();
+                return client.history(database.row().resource()).keptMs();
             }
         }
         return 0;

@@ -2,7 +2,6 @@ package io.nemcon.admin;
 
 import io.nemcon.admin.group.ActionJson;
 import io.nemcon.admin.group.AskFailedException;
-import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.Operator;
 import io.nemcon.core.protocol.InstanceKey;
@@ -21,12 +20,7 @@ public record InstanceRemoval(boolean dryRun, String refusal, InstanceKey key) {
     public static InstanceRemoval run(GroupClient client, Operator operator, InstanceKey key, boolean dryRun)
             throws AskFailedException, InterruptedException {
         String lookup = "nemcon service show " + key.service();
-        List<InstanceDetails> found = client.detailsOf(List.of(key))
-                .orElseThrow(
-                        () -> new AskFailedException(
-                                ExitCodes.FAILED,
-                                "the leader refuses to look up instance " + key
-                                        + ": use an operator's credential, and upgrade all nodes to the version of this command-line tool"));
+        List<InstanceDetails> found = client.detailsOf(List.of(key));
         if (found.isEmpty()) {
             throw AskFailedException.missing("there is no instance " + key + ": '" + lookup + "' lists the ids");
         }

@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports this library's version and the application's risks to a node whenever a connection to it comes up or the
- * risks change, so that operators can see them. A node of an earlier release ignores the risks or refuses the request,
- * which changes nothing else. Thread-safe.
+ * risks change, so that operators can see them. Thread-safe.
  */
 final class VersionAnnouncer implements Lines {
 
@@ -133,9 +132,7 @@ final class VersionAnnouncer implements Lines {
 
     private static boolean isTemporary(@Nullable Throwable failure) {
         Throwable bare = failure instanceof CompletionException ? failure.getCause() : failure;
-        return bare instanceof WireException known
-                && known.status() != WireStatus.REFUSED
-                && known.status() != WireStatus.UNKNOWN_METHOD;
+        return bare instanceof WireException known && known.status() != WireStatus.REFUSED;
     }
 
     @Override

@@ -37,6 +37,11 @@ public final class AskFailedException extends Exception {
         return exitCode;
     }
 
+    /** Whether the group has refused the request. */
+    boolean isRefusal() {
+        return getCause() instanceof GroupException;
+    }
+
     /** Whether the group does not have what was asked for. */
     public boolean isMissing() {
         return missing;

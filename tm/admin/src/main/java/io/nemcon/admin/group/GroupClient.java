@@ -35,14 +35,11 @@ import io.nemcon.server.members.MemberList;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.server.registry.InstanceDetails;
 import io.nemcon.wire.WireEndpoint;
-import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
-import io.nemcon.wire.WireStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -50,6 +47,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends an operator's request to the group's leader, as an application's client does, and waits for the answer. Says in
@@ -57,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  * twice without harm. Thread-safe.
  */
 public final class GroupClient implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupClient.class);
 
     /** How long one node may take to answer before another one is asked. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
@@ -153,16 +154,9 @@ public final class GroupClient implements AutoCloseable {
      * done it, so that the one that was answered found it done.
      */
     public MemberList members(MemberRequest request) throws AskFailedException, InterruptedException {
-        if (request.changes()) {
-            try {
-                return members(LedgerProtocol.MEMBERS_BY, request.toBytesWithPerson(), true);
-            } catch (AskFailedException failed) {
-                if (!isUnknownRequest(failed)) {
-                    throw failed;
-                } // by a node of the first release, which notes no person
-            }
-        }
-        return members(LedgerProtocol.MEMBERS, request.toBytes(), request.changes());
+        return request.changes()
+                ? members(LedgerProtocol.MEMBERS_BY, request.toBytesWithPerson(), true)
+                : members(LedgerProtocol.MEMBERS, request.toBytes(), false);
     }
 
     private MemberList members(int method, byte[] request, boolean changes)
@@ -172,14 +166,6 @@ public final class GroupClient implements AutoCloseable {
             boolean changed = list.changed() || changes && answered.maybeDoneBefore();
             return new MemberList(changed, list.leader(), list.members());
         });
-    }
-
-    private static boolean isUnknownRequest(Throwable failure) {
-        Throwable cause = failure;
-        while (cause != null && !(cause instanceof WireException)) {
-            cause = cause.getCause();
-        }
-        return cause instanceof WireException known && known.status() == WireStatus.UNKNOWN_METHOD;
     }
 
     /** Lists the members; null if no leader answers within this time. */
@@ -195,77 +181,71 @@ public final class GroupClient implements AutoCloseable {
         }
     }
 
-    /** Returns what the leader remembers of a transaction; nothing if it runs an older release. */
+    /** Returns what the leader remembers of a transaction. */
     List<TransactionEvent> events(Gtrid gtrid) throws AskFailedException, InterruptedException {
-        return askIfKnown(LedgerProtocol.EVENTS, LedgerProtocol.encodeGtrid(gtrid), TransactionEvent::decode)
-                .orElse(List.of());
+        return read(LedgerProtocol.EVENTS, LedgerProtocol.encodeGtrid(gtrid), TransactionEvent::decode);
     }
 
-    /** Returns what agents have told the leader about these resources lately; nothing if it can't say. */
+    /** Returns what agents have told the leader about these resources lately. */
     Map<ResourceName, AgentReport> reports(List<ResourceName> resources)
             throws AskFailedException, InterruptedException {
-        return askIfKnown(LedgerProtocol.REPORTS, LedgerProtocol.encodeResources(resources), AgentReport::decode)
-                .orElse(List.of())
-                .stream()
+        return read(LedgerProtocol.REPORTS, LedgerProtocol.encodeResources(resources), AgentReport::decode).stream()
                 .collect(Collectors.toMap(AgentReport::resource, report -> report));
     }
 
-    /** Returns what agents have told the leader about a resource in the last hour; null if it can't say. */
-    @Nullable
+    /** Returns what agents have told the leader about a resource in the last hour. */
     public ReportHistory history(ResourceName resource) throws AskFailedException, InterruptedException {
-        return askIfKnown(
-                        LedgerProtocol.REPORT_HISTORY,
-                        LedgerProtocol.encodeResource(resource),
-                        ReportHistory::fromBytes)
-                .orElse(null);
+        return read(LedgerProtocol.REPORT_HISTORY, LedgerProtocol.encodeResource(resource), ReportHistory::fromBytes);
     }
 
-    /** Returns the transactions that wait in databases; none if the leader's release does not know them. */
+    /** Returns the transactions that wait in databases. */
     public List<BlockedTransaction> rowWaits() throws AskFailedException, InterruptedException {
-        return askIfKnown(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked)
-                .orElse(List.of());
+        return read(LedgerProtocol.ROW_WAITS, new byte[0], WaitCodec::decodeBlocked);
     }
 
-    /** Returns the databases whose standalone agent knows them by another name; none if the leader cannot tell. */
+    /** Returns the databases whose standalone agent knows them by another name. */
     public List<PrimaryAnswer.Alias> aliases() throws AskFailedException, InterruptedException {
-        byte[] request = QueryCodec.encode(new DeciderQuery.Aliases());
-        return askIfKnown(LedgerProtocol.QUERY, request, answer -> ((PrimaryAnswer.Aliases) AnswerCodec.decode(answer))
-                        .aliases())
-                .orElse(List.of());
+        return query(new DeciderQuery.Aliases(), PrimaryAnswer.Aliases.class).aliases();
     }
 
     /** Returns the processes of these sessions, as far as the leader knows them. */
     Map<SessionId, SessionClient> clientsOf(List<SessionId> sessions) throws AskFailedException, InterruptedException {
-        return askIfKnown(
-                        LedgerProtocol.SESSION_CLIENTS, LedgerProtocol.encodeSessions(sessions), SessionClient::decode)
-                .orElse(List.of())
+        return read(LedgerProtocol.SESSION_CLIENTS, LedgerProtocol.encodeSessions(sessions), SessionClient::decode)
                 .stream()
                 .collect(Collectors.toMap(SessionClient::session, client -> client));
     }
 
-    /** Returns the details of those instances that exist; empty if the leader's release does not know them. */
-    public Optional<List<InstanceDetails>> detailsOf(List<InstanceKey> keys)
-            throws AskFailedException, InterruptedException {
-        return askIfKnown(LedgerProtocol.INSTANCE_DETAILS, InstanceDetails.encodeKeys(keys), InstanceDetails::decode);
+    /** Returns the details of those instances that exist. */
+    public List<InstanceDetails> detailsOf(List<InstanceKey> keys) throws AskFailedException, InterruptedException {
+        return read(LedgerProtocol.INSTANCE_DETAILS, InstanceDetails.encodeKeys(keys), InstanceDetails::decode);
     }
 
-    /** Returns the current problems of outboxes; none if the leader's release does not know them. */
+    /** Returns the current problems of outboxes. */
     public List<OutboxProblem> outboxProblems() throws AskFailedException, InterruptedException {
-        return askIfKnown(LedgerProtocol.OUTBOX_PROBLEMS, new byte[0], OutboxProblem::decode)
-                .orElse(List.of());
+        return read(LedgerProtocol.OUTBOX_PROBLEMS, new byte[0], OutboxProblem::decode);
     }
 
-    /** Sends a request that changes nothing, and that the leader refuses if it runs an older release. */
-    private <T> Optional<T> askIfKnown(int method, byte[] request, Function<byte[], T> decode)
+    /**
+     * Asks for a part of a view that the role {@code application} may see only without it. If the group refuses, the
+     * part is left out with a warning.
+     */
+    static <T> List<T> ifAllowed(String part, Question<List<T>> question)
             throws AskFailedException, InterruptedException {
         try {
-            return Optional.of(ask(method, request, false, answered -> decode.apply(answered.answer())));
+            return question.ask();
         } catch (AskFailedException failed) {
-            if (failed.exitCode() == ExitCodes.FAILED) {
-                return Optional.empty();
+            if (!failed.isRefusal()) {
+                throw failed;
             }
-            throw failed;
+            LOG.warn("{} are left out: {}", part, failed.getMessage());
+            return List.of();
         }
+    }
+
+    /** Sends a request that changes nothing. */
+    private <T> T read(int method, byte[] request, Function<byte[], T> decode)
+            throws AskFailedException, InterruptedException {
+        return ask(method, request, false, answered -> decode.apply(answered.answer()));
     }
 
     /** @param changes whether the request changes something, so that its outcome is unknown if the answer is lost */

@@ -43,41 +43,18 @@ public final class Listings {
     /** Transactions that are not over, the oldest first. */
     public static Page<TransactionInfo> transactions(GroupClient client, long after, int limit)
             throws AskFailedException, InterruptedException {
-        Answer.Transactions page = client.query(new Query.Transactions(after, limit), Answer.Transactions.class);
-        return transactions(page.transactions(), page);
+        return transactions(client.query(new Query.Transactions(after, limit), Answer.Transactions.class));
     }
 
-    /** Those of them that fit. A leader of the first release gives pages that may have few rows, or none. */
+    /** Those of them that fit. */
     public static Page<TransactionInfo> transactions(GroupClient client, Query.Search search)
             throws AskFailedException, InterruptedException {
-        try {
-            Answer.Transactions page = client.query(search, Answer.Transactions.class);
-            return transactions(page.transactions(), page);
-        } catch (AskFailedException failed) {
-            if (failed.exitCode() != ExitCodes.FAILED) {
-                throw failed;
-            }
-            Answer.Transactions page =
-                    client.query(new Query.Transactions(search.after(), search.limit()), Answer.Transactions.class);
-            return transactions(
-                    page.transactions().stream()
-                            .filter(row -> fits(search, row))
-                            .toList(),
-                    page);
-        }
+        return transactions(client.query(search, Answer.Transactions.class));
     }
 
-    private static Page<TransactionInfo> transactions(List<TransactionInfo> rows, Answer.Transactions page) {
+    private static Page<TransactionInfo> transactions(Answer.Transactions page) {
         String next = next(page.transactions(), page.more(), TransactionInfo::place);
-        return Page.of(rows, next, TransactionJson.Transaction::of, TransactionJson.Transactions::new);
-    }
-
-    private static boolean fits(Query.Search search, TransactionInfo row) {
-        return (search.outcome() == null || search.outcome() == row.outcome())
-                && contains(row.owner(), search.owner())
-                && (search.resource().isEmpty()
-                        || row.resources().stream()
-                                .anyMatch(resource -> contains(resource.value(), search.resource())));
+        return Page.of(page.transactions(), next, TransactionJson.Transaction::of, TransactionJson.Transactions::new);
     }
 
     private static boolean contains(String name, String part) {
@@ -140,35 +117,18 @@ public final class Listings {
     /** Locks that somebody holds or waits for, by name. */
     public static Page<LockInfo> locks(GroupClient client, String prefix, String after, int limit)
             throws AskFailedException, InterruptedException {
-        LockAnswer.Locks page = client.query(new LockQuery.Locks(prefix, after, limit), LockAnswer.Locks.class);
-        return locks(page.locks(), page);
+        return locks(client.query(new LockQuery.Locks(prefix, after, limit), LockAnswer.Locks.class));
     }
 
-    /**
-     * Those that somebody waits for, without elections. A node of the first release gives pages that may have few rows,
-     * or none.
-     */
+    /** Those that somebody waits for, without elections. */
     public static Page<LockInfo> awaitedLocks(GroupClient client, String prefix, String after, int limit)
             throws AskFailedException, InterruptedException {
-        try {
-            LockAnswer.Locks page = client.query(new LockQuery.Awaited(prefix, after, limit), LockAnswer.Locks.class);
-            return locks(page.locks(), page);
-        } catch (AskFailedException failed) {
-            if (failed.exitCode() != ExitCodes.FAILED) {
-                throw failed;
-            }
-            LockAnswer.Locks page = client.query(new LockQuery.Locks(prefix, after, limit), LockAnswer.Locks.class);
-            return locks(
-                    page.locks().stream()
-                            .filter(lock -> lock.waiterCount() > 0
-                                    && !lock.lock().value().startsWith(Topics.ELECTIONS))
-                            .toList(),
-                    page);
-        }
+        return locks(client.query(new LockQuery.Awaited(prefix, after, limit), LockAnswer.Locks.class));
     }
 
-    private static Page<LockInfo> locks(List<LockInfo> rows, LockAnswer.Locks page) {
-        return Page.of(rows, next(page.locks(), page.more(), LockInfo::lock), LockJson.Lock::of, LockJson.Locks::new);
+    private static Page<LockInfo> locks(LockAnswer.Locks page) {
+        return Page.of(
+                page.locks(), next(page.locks(), page.more(), LockInfo::lock), LockJson.Lock::of, LockJson.Locks::new);
     }
 
     /** Elections, by name. */
@@ -202,8 +162,9 @@ public final class Listings {
         String next = next(page.instances(), page.more(), row -> row.key().id());
         List<InstanceKey> keys =
                 page.instances().stream().map(RegisteredInstance::key).toList();
-        Map<InstanceKey, InstanceDetails> details = client.detailsOf(keys).orElse(List.of()).stream()
-                .collect(Collectors.toMap(InstanceDetails::key, one -> one));
+        Map<InstanceKey, InstanceDetails> details =
+                GroupClient.ifAllowed("the details of the instances", () -> client.detailsOf(keys)).stream()
+                        .collect(Collectors.toMap(InstanceDetails::key, one -> one));
         Page<RegisteredInstance> rows = Page.of(
                 page.instances(),
                 next,

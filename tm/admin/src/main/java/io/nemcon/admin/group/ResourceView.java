@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A database or queue: what the group keeps about it, and what its active agent has told the leader last.
  *
- * @param report null if no agent has told anything for half a minute, or the leader runs the first release
+ * @param report null if no agent has told anything for half a minute
  * @param history what agents have told the leader in the last hour; null in lists, or if the leader keeps none
  */
 public record ResourceView(
@@ -29,7 +29,7 @@ public record ResourceView(
                 .toList();
     }
 
-    ResourceView with(@Nullable ReportHistory kept) {
+    ResourceView with(ReportHistory kept) {
         return new ResourceView(row, report, kept);
     }
 

@@ -27,18 +27,17 @@ public record TransactionView(TransactionDetail detail, Deciders deciders, List<
 
     public static TransactionView ask(GroupClient client, Gtrid gtrid) throws AskFailedException, InterruptedException {
         TransactionDetail detail = client.query(new Query.Transaction(gtrid), TransactionDetail.class);
-        return new TransactionView(detail, deciders(client, detail), client.events(gtrid));
+        return new TransactionView(
+                detail,
+                deciders(client, detail),
+                GroupClient.ifAllowed("the transaction's events", () -> client.events(gtrid)));
     }
 
-    /** A group of an older release knows of no deciders. */
-    private static Deciders deciders(GroupClient client, TransactionDetail detail) throws InterruptedException {
+    private static Deciders deciders(GroupClient client, TransactionDetail detail)
+            throws AskFailedException, InterruptedException {
         Outcome outcome = detail.info().outcome();
         if (outcome == Outcome.PENDING || outcome == Outcome.ABORTED) {
-            try {
-                return client.query(new DeciderQuery.DecidersOf(detail.info().gtrid()), Deciders.class);
-            } catch (AskFailedException unknown) {
-                return NOBODY;
-            }
+            return client.query(new DeciderQuery.DecidersOf(detail.info().gtrid()), Deciders.class);
         }
         return NOBODY;
     }

@@ -172,9 +172,7 @@ public class LogLevelCommand implements Callable<Integer> {
         }
         WireStatus status = cause instanceof WireException wire ? wire.status() : WireStatus.UNAVAILABLE;
         boolean refused = status == WireStatus.REFUSED || status == WireStatus.UNKNOWN_METHOD;
-        String why = status == WireStatus.UNKNOWN_METHOD
-                ? "it runs an older release, which needs a restart to change the log level"
-                : String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage());
+        String why = String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage());
         CommandAnswer.say(spec, node + ": " + why);
         return refused ? CommandAnswer.FAILED : CommandAnswer.NO_ANSWER;
     }

@@ -63,7 +63,7 @@ final class Forwarders {
             return null;
         }
         List<NodeConnection> able = nodes.lines().stream()
-                .filter(line -> line != leader && line.isUp() && !line.epoch().cannotForward)
+                .filter(line -> line != leader && line.isUp())
                 .toList();
         NodeConnection chosen = current.get();
         if (able.isEmpty()) {
@@ -128,7 +128,7 @@ final class Forwarders {
 
     private void stopAllBut(@Nullable NodeConnection kept) {
         for (NodeConnection line : asked) {
-            if (line != kept && asked.remove(line) && !line.epoch().cannotForward) {
+            if (line != kept && asked.remove(line)) {
                 line.call(ForwardRequest.SERVICE, ForwardRequest.STOP, new byte[0], STOP_TIMEOUT)
                         .thenRun(onRouteChanged);
             }

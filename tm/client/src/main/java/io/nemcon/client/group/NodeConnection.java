@@ -32,9 +32,6 @@ final class NodeConnection {
         /** The request for that id, unless it has failed. */
         final AtomicReference<@Nullable CompletableFuture<GroupId>> groupRequest = new AtomicReference<>();
 
-        /** Whether the node's release is too old to forward requests. */
-        volatile boolean cannotForward;
-
         /** When a request last timed out; null if one has been answered since. */
         private volatile @Nullable Long timedOutNanos;
 

@@ -147,7 +147,7 @@ final class RemoteRequest<T> {
     private boolean hasGroupChanged() {
         Risk refusal = group.expected().refusal();
         if (refusal != null) {
-            // Not REFUSED, which callers take as the group's own answer, or as the sign of an older release.
+            // Not REFUSED, which callers take as the group's own answer.
             answer.completeExceptionally(new GroupException(
                     maybeDone ? GroupException.Knowledge.UNKNOWN : GroupException.Knowledge.NOT_DONE,
                     refusal.message(),

@@ -47,16 +47,7 @@ final class ToLeader<T> implements Route<T> {
             return Route.super.call(line, ledgerMethod, payload, timeout);
         }
         byte[] request = new ForwardRequest(leader.endpoint().toString(), ledgerMethod, payload).toBytes();
-        NodeConnection.Epoch epoch = line.epoch();
-        return line.call(ForwardRequest.SERVICE, ForwardRequest.FORWARD, request, timeout)
-                .exceptionallyCompose(failure -> {
-                    if (RemoteRequest.wireFailure(failure).status() != WireStatus.UNKNOWN_METHOD) {
-                        return CompletableFuture.failedFuture(failure);
-                    }
-                    epoch.cannotForward = true;
-                    return CompletableFuture.failedFuture(new WireException(
-                            WireStatus.UNAVAILABLE, "its release does not forward requests to " + leader.endpoint()));
-                });
+        return line.call(ForwardRequest.SERVICE, ForwardRequest.FORWARD, request, timeout);
     }
 
     @Override

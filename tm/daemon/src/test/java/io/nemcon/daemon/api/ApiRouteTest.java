@@ -149,17 +149,14 @@ class ApiRouteTest {
     }
 
     @Test
-    void aNodeOfTheFirstReleaseKnowsNoReportsAndNobodyMissesThem() throws Exception {
-        node.trick(Set.of(LedgerProtocol.REPORTS, LedgerProtocol.REPORT_HISTORY), call -> {
-            call.fail(WireStatus.UNKNOWN_METHOD, "this node's ledger knows no method " + call.method(), "");
+    void aRefusedPartOfAnAnswerFailsTheRequest() throws Exception {
+        node.trick(LedgerProtocol.REPORTS, call -> {
+            call.fail(WireStatus.REFUSED, "not allowed", "");
             return true;
         });
 
-        Map<String, Object> row = ApiJson.at(caller.get("/resources/orders"));
-        assertThat(row)
-                .containsEntry("report", null)
-                .containsEntry("resource", "orders")
-                .doesNotContainKey("history");
+        assertThat(caller.get("/resources/orders").toString()).contains("not allowed");
+        assertThat(caller.status).isGreaterThanOrEqualTo(400);
     }
 
     @Test
@@ -324,20 +321,18 @@ class ApiRouteTest {
     }
 
     @Test
-    void aLeaderOfTheFirstReleaseIsSearchedLikewise() throws Exception {
+    void aRefusedSearchFails() throws Exception {
         node.committed(1);
         node.trick(LedgerProtocol.QUERY, call -> {
-            boolean unknown = QueryCodec.decode(call.payload()) instanceof Query.Search;
-            if (unknown) {
-                call.fail(WireStatus.REFUSED, "unknown", "");
+            boolean search = QueryCodec.decode(call.payload()) instanceof Query.Search;
+            if (search) {
+                call.fail(WireStatus.REFUSED, "not allowed", "");
             }
-            return unknown;
+            return search;
         });
 
-        assertThat((List<?>) ApiJson.at(caller.get("/transactions?app=SHOP"), "transactions"))
-                .hasSize(1);
-        assertThat((List<?>) ApiJson.at(caller.get("/transactions?app=stock"), "transactions"))
-                .isEmpty();
+        assertThat(caller.get("/transactions?app=SHOP").toString()).contains("not allowed");
+        assertThat(caller.status).isGreaterThanOrEqualTo(400);
     }
 
     @Test

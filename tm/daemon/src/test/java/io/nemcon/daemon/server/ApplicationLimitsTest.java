@@ -1,7 +1,11 @@
 package io.nemcon.daemon.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.Listings;
+import io.nemcon.admin.group.TransactionView;
 import io.nemcon.core.calls.CallCodec;
 import io.nemcon.core.calls.CallRequest;
 import io.nemcon.core.calls.JoinSecret;
@@ -44,6 +48,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.LedgerProtocol;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.OutboxProblem;
+import io.nemcon.wire.WireSecurity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -363,11 +368,29 @@ class ApplicationLimitsTest {
     void aServiceJoinsTheTransactionsOfTheCredentialsInItsListAndMayThenAbortThem() throws Exception {
         Client shipping = new Client("shipping");
 
-        assertThat(shipping.send(new SessionCommand.Join(billing.tx(1))).toString())
-                .contains(DENIED, "shipping.joins");
+        assertThat(shipping.send(node.join(billing.tx(1))).toString()).contains(DENIED, "shipping.joins");
         assertThat(shipping.send(abort(shop.tx(1))).toString()).contains(DENIED);
-        assertThat(shipping.send(new SessionCommand.Join(shop.tx(1)))).isEqualTo(new Result.Joined(1));
+        assertThat(shipping.send(node.join(shop.tx(1)))).isEqualTo(new Result.Joined(1));
         assertThat(shipping.send(abort(shop.tx(1))).toString()).contains("ABORTED");
+    }
+
+    @Test
+    void anApplicationLooksUpATransactionAndAServiceWithoutThePartsForReaders() throws Exception {
+        shop.send(abort(shop.tx(1)));
+        shop.send(new RegistryCommand.Register(instanceOf("shop"), 1));
+        WireSecurity security = new WireSecurity(null, null, null, false, SharedNode.secretOf("shop"), null, null);
+
+        try (GroupClient client = new GroupClient(List.of(node.config().address()), security, SharedNode.TIMEOUT)) {
+            assertThat(TransactionView.ask(client, shop.tx(1)).events()).isEmpty();
+            assertThat(Listings.instances(client, new ServiceName("shop"), "", 10)
+                            .details())
+                    .isEmpty();
+            assertThatThrownBy(client::rowWaits).hasMessageContaining(DENIED);
+            assertThatThrownBy(client::aliases).hasMessageContaining(DENIED);
+            assertThatThrownBy(client::outboxProblems).hasMessageContaining(DENIED);
+            assertThatThrownBy(() -> client.history(ORDERS)).hasMessageContaining(DENIED);
+            assertThatThrownBy(() -> Listings.awaitedLocks(client, "", "", 10)).hasMessageContaining(DENIED);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.QueryCodec;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.ResultCodec;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.daemon.loglevel.LogLevelService;
 import io.nemcon.fixtures.process.FreePorts;
@@ -51,7 +52,7 @@ final class SharedNode implements AutoCloseable {
     private final Map<String, WireConnection> connections = new HashMap<>();
     private final NodeConfig config;
     private final ServedNode served;
-    private long keys;
+    private final Map<SessionId, JoinSecret> secrets = new HashMap<>();
 
     /** @param credentials lines of the credentials file; each credential gets its secret besides */
     SharedNode(Path folder, String... credentials) throws Exception {
@@ -129,8 +130,16 @@ final class SharedNode implements AutoCloseable {
     }
 
     SessionId openSession(String name) throws InterruptedException {
-        Command open = new JoinSecret(++keys, 0).openSession(SessionKind.CLIENT, name, 600_000);
-        return ((Result.SessionOpened) propose(name, open)).session();
+        JoinSecret secret = new JoinSecret(secrets.size() + 1, 0);
+        Result opened = propose(name, secret.openSession(SessionKind.CLIENT, name, 600_000));
+        SessionId session = ((Result.SessionOpened) opened).session();
+        secrets.put(session, secret);
+        return session;
+    }
+
+    /** Returns the command with which a service that was called in the transaction joins it. */
+    SessionCommand.Join join(Gtrid gtrid) {
+        return new SessionCommand.Join(gtrid, secrets.get(gtrid.session()).keyOf(gtrid));
     }
 
     Gtrid gtrid(SessionId session, long sequence) throws InterruptedException {
