@@ -31,7 +31,11 @@ final class Releases {
 
     /** Returns the launch of the latest release, with the programs of these tests. */
     static JvmLaunch latestWithTests() throws IOException, URISyntaxException {
-        JvmLaunch release = builtFrom(LATEST);
+        return withTests(builtFrom(LATEST));
+    }
+
+    /** Adds the programs of these tests to the launch of a release. */
+    static JvmLaunch withTests(JvmLaunch release) throws URISyntaxException {
         Path tests = Path.of(Releases.class
                 .getProtectionDomain()
                 .getCodeSource()
