@@ -37,7 +37,7 @@ public final class VersionedNode {
     public static void main(String[] arguments) throws Exception {
         int version = Integer.getInteger(VERSION);
         LedgerVersions versions =
-                new LedgerVersions(version, command -> isOfLocks(command) ? WITH_LOCKS : WITHOUT_LOCKS);
+                new LedgerVersions(version, command -> isOfLocks(command) ? WITH_LOCKS : LedgerVersions.FIRST);
         NodeConfig config = NodeConfig.read(Path.of(arguments[arguments.length - 1]), Map.of(), List.of());
         try (TmServer server = new TmServer(Host.real(), config, "release " + version, versions)) {
             server.start();
