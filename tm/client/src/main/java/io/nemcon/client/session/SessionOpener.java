@@ -83,23 +83,25 @@ final class SessionOpener {
     }
 
     private void askGroup(SessionId session) {
-        requireVersion(session)
-                .thenCompose(inForce -> sessions.group().query(new Query.Group()))
-                .whenComplete((answer, failure) -> {
-                    if (answer instanceof Answer.Group group) {
-                        ClientSession made = new ClientSession(
-                                session,
-                                group.group(),
-                                group.incarnation(),
-                                secret,
-                                new Lease(config.ttl().toNanos(), beganNanos),
-                                config.transactionsMax());
-                        sessions.succession().adopt(made);
-                        opened.complete(made);
-                    } else {
-                        failed(failure);
-                    }
-                });
+        requireVersion(session).thenCompose(inForce -> requestGroupId()).whenComplete((answer, failure) -> {
+            if (answer instanceof Answer.Group group) {
+                ClientSession made = new ClientSession(
+                        session,
+                        group.group(),
+                        group.incarnation(),
+                        secret,
+                        new Lease(config.ttl().toNanos(), beganNanos),
+                        config.transactionsMax());
+                sessions.succession().adopt(made);
+                opened.complete(made);
+            } else {
+                failed(failure);
+            }
+        });
+    }
+
+    private CompletableFuture<Answer> requestGroupId() {
+        return sessions.group().query(new Query.Group());
     }
 
     /**

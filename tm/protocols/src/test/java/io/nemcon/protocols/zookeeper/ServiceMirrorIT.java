@@ -112,7 +112,7 @@ class ServiceMirrorIT {
                 }
                 assertUpdatesStayAt(0);
             }
-            try (TmServer node = start(config, LedgerVersions.WITH_FOREIGN_INSTANCES);
+            try (TmServer node = start(config, LedgerVersions.OURS.newest());
                     Nemcon nemcon = Nemcon.open(
                             NemconConfig.group(group.nodeAddresses()).sessionTtl(TIMEOUT))) {
                 Supplier<List<RegisteredInstance>> orders =
@@ -133,7 +133,7 @@ class ServiceMirrorIT {
                 assertUpdatesStayAt(3);
                 assertThat(node.stopped()).isNotDone();
             }
-            try (TmServer repaired = start(config, LedgerVersions.WITH_FOREIGN_INSTANCES);
+            try (TmServer repaired = start(config, LedgerVersions.OURS.newest());
                     Nemcon nemcon = Nemcon.open(NemconConfig.group(group.nodeAddresses()))) {
                 awaitInstances(() -> nemcon.registry().instances("orders"), "mirrored:80 UP");
                 assertThat(repaired.tree().hasFailed()).isFalse();

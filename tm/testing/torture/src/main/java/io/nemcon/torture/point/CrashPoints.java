@@ -176,7 +176,7 @@ public final class CrashPoints {
             after(CrashPoint.CLIENT_SESSION_OPENED, SESSION_PACKAGE + "SessionOpener.requestSession", 0, RESPONSE_LOST),
             before(
                     CrashPoint.CLIENT_BEFORE_GROUP_ASKED,
-                    SESSION_PACKAGE + "SessionOpener.requestStatus",
+                    SESSION_PACKAGE + "SessionOpener.requestGroupId",
                     0,
                     RESPONSE_LOST),
             before(CrashPoint.CLIENT_BEFORE_HEARTBEAT, SESSION_PACKAGE + "Heartbeats.renew", 1, RESPONSE_LOST),

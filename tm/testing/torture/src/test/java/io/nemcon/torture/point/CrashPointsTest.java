@@ -42,8 +42,7 @@ class CrashPointsTest {
     private static final Set<String> CHANNEL_IO_METHODS = Set.of(
             "propose", "query", "read", "heartbeat", "inquire", "commitJoined", "askAboutCalls", "vote", "watch");
 
-    private static final Set<String> AGENT_IO_METHODS =
-            Set.of("request", "requestIfKnown", "query", "queryIfKnown", "inquire");
+    private static final Set<String> AGENT_IO_METHODS = Set.of("request", "query", "inquire");
 
     /** The methods of each type that do I/O or send a message. Accessors and listener registrations are not listed. */
     private static final Map<String, Set<String>> IO_METHODS_BY_TYPE = Map.ofEntries(
@@ -54,9 +53,7 @@ class CrashPointsTest {
             Map.entry(GroupChannel.class.getName(), CHANNEL_IO_METHODS),
             Map.entry(ForwardingGroupChannel.class.getName(), CHANNEL_IO_METHODS), // Its subclasses call these.
             Map.entry(AgentPort.class.getName(), AGENT_IO_METHODS),
-            Map.entry(
-                    "io.nemcon.agent.CoordinatorCalls",
-                    Set.of("request", "requestIfKnown", "query", "queryIfKnown", "queryUnfinished")),
+            Map.entry("io.nemcon.agent.CoordinatorCalls", Set.of("request", "query", "queryUnfinished")),
             Map.entry(
                     Branch.class.getName(),
                     Set.of("endReadOnly", "prepare", "commitOnePhase", "commit", "commitLater", "rollback")),
@@ -101,6 +98,9 @@ class CrashPointsTest {
             Map.entry("io.nemcon.client.session.JoinRequests", Set.of("describe", "listJoins")),
             // These need a second instance or a call across an election. The model admission.pml covers them.
             Map.entry("io.nemcon.client.session.ServiceSession", Set.of("send")),
+            // These change nothing, and lie between CLIENT_SESSION_OPENED and CLIENT_BEFORE_GROUP_ASKED.
+            Map.entry("io.nemcon.client.session.SessionOpener", Set.of("requireVersion", "tryVersion")),
+            Map.entry("io.nemcon.client.group.CheckedConnection", Set.of("call", "checkAndCall")),
             Map.entry("io.nemcon.client.session.Sessions", Set.of("request")),
             Map.entry("io.nemcon.node.ForwardingGroupChannel", CHANNEL_IO_METHODS),
             Map.entry("io.nemcon.node.GroupChannel", Set.of("propose", "commitJoined")),
