@@ -14,7 +14,6 @@ import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,20 +38,22 @@ final class CheckedConnection implements WireConnection {
     private final Host host;
     private final WireConnection connection;
     private final String refusal;
-    private final AtomicReference<Release> release = new AtomicReference<>(Release.UNKNOWN);
+
+    /** Written on the connection's event loop. */
+    private volatile Release release = Release.UNKNOWN;
 
     CheckedConnection(Host host, Lines lines, WireEndpoint endpoint, PushListener pushes, StateListener states) {
         this.host = host;
         this.refusal = LedgerVersions.refusalOfOlder("node " + endpoint);
         this.connection = lines.connect(endpoint, pushes, (up, why) -> {
-            release.set(Release.UNKNOWN);
+            release = Release.UNKNOWN;
             states.onState(up, why);
         });
     }
 
     @Override
     public CompletableFuture<byte[]> call(int service, int method, byte[] payload, Duration deadline) {
-        return switch (release.get()) {
+        return switch (release) {
             case SUPPORTED -> connection.call(service, method, payload, deadline);
             case OLDER -> CompletableFuture.failedFuture(new WireException(WireStatus.REFUSED, refusal));
             case UNKNOWN -> checkAndCall(service, method, payload, deadline);
@@ -66,7 +67,7 @@ final class CheckedConnection implements WireConnection {
                 .call(LedgerProtocol.SERVICE, LedgerProtocol.READ, question, deadline)
                 .exceptionallyCompose(this::notConfirmed)
                 .thenCompose(answer -> {
-                    release.set(Release.SUPPORTED);
+                    release = Release.SUPPORTED;
                     return connection.call(service, method, payload, deadline.minusNanos(host.nanoTime() - beganNanos));
                 });
     }
@@ -75,7 +76,8 @@ final class CheckedConnection implements WireConnection {
         if (RemoteRequest.wireFailure(failure).status() != WireStatus.REFUSED || !connection.isUp()) {
             return CompletableFuture.failedFuture(failure);
         }
-        if (release.getAndSet(Release.OLDER) != Release.OLDER) {
+        if (!isOlder()) {
+            release = Release.OLDER;
             LOG.warn(refusal);
         }
         return CompletableFuture.failedFuture(new WireException(WireStatus.REFUSED, refusal, failure));
@@ -83,7 +85,7 @@ final class CheckedConnection implements WireConnection {
 
     @Override
     public void sendOneWay(int service, int method, byte[] payload, Duration deadline) {
-        if (release.get() == Release.SUPPORTED) {
+        if (release == Release.SUPPORTED) {
             connection.sendOneWay(service, method, payload, deadline);
         } else {
             WireConnection.super.sendOneWay(service, method, payload, deadline);
@@ -91,7 +93,7 @@ final class CheckedConnection implements WireConnection {
     }
 
     private boolean isOlder() {
-        return release.get() == Release.OLDER;
+        return release == Release.OLDER;
     }
 
     @Override
