@@ -69,6 +69,14 @@ class OlderPeersIT extends EndToEnd {
     }
 
     @Test
+    void anApplicationAndACommandAcceptANodeOfTheReleaseAfterIt() throws Exception {
+        TmGroup group = teardown.add(TmGroup.start(folder, GroupLaunch.of(1).with(Releases.builtFrom("dbe6365"))));
+
+        Nemcon.open(NemconConfig.group(group.endpoints()).name("shop")).close();
+        new NemconShell("--nodes", group.endpoints()).expect(0, "tx", "list");
+    }
+
+    @Test
     void upgradedNodesRefuseAnOlderOneAndServeWithoutIt() throws Exception {
         TmGroup group = teardown.add(TmGroup.start(folder, olderNodes(3))).awaitAllNodes();
         TmNodeProcess older = group.awaitLeader();
