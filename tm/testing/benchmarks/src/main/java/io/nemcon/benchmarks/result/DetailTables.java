@@ -34,29 +34,30 @@ final class DetailTables {
     }
 
     private final List<BenchResult> results;
+    private final Summary summary;
 
-    DetailTables(List<BenchResult> results) {
+    DetailTables(List<BenchResult> results, Summary summary) {
         this.results = results;
+        this.summary = summary;
     }
 
     List<String> inMarkdown() {
         return Stream.of(
                         section(
                                 "Throughput",
-                                columns(
-                                        figure("transactions a second", Figure.tps),
-                                        figure("99th percentile in ms", Figure.p99Ms),
-                                        rounds()),
-                                lines(row -> !row.hasFixedRate())),
+                                columns(figure("transactions a second", Figure.tps), rounds()),
+                                lines(row -> !row.hasFixedRate() && !summary.comparesWith(row))),
                         section(
-                                "Processor time for each transaction",
+                                "Latency and processor time under full load",
                                 columns(
+                                        figure("99th percentile in ms", Figure.p99Ms),
                                         microseconds("application", Figure.applicationCpuMsPerTx),
                                         microseconds("log servers", Figure.logCpuMsPerTx),
                                         microseconds("databases", Figure.databasesCpuMsPerTx),
                                         microseconds("included late clean-up", Figure.cleanUpCpuMsPerTx)),
                                 lines(row -> !row.hasFixedRate()
-                                        && row.figures().containsKey(Figure.applicationCpuMsPerTx))),
+                                        && (row.figures().containsKey(Figure.p99Ms)
+                                                || row.figures().containsKey(Figure.applicationCpuMsPerTx)))),
                         section(
                                 "Latency at a fixed rate",
                                 columns(

@@ -38,7 +38,8 @@ public record PerformancePage(Path docs) {
      * @throws IOException if there is nothing to write, or the page or a marker is not there
      */
     public void write(List<BenchResult> results) throws IOException {
-        List<String> transactions = new ArrayList<>(new DetailTables(results).inMarkdown());
+        Summary summary = new Summary(results);
+        List<String> transactions = new ArrayList<>(new DetailTables(results, summary).inMarkdown());
         List<String> coordination = new ArrayList<>();
         for (BenchResult result : results) {
             if (!result.rows().isEmpty() && !result.rows().get(0).isOfTransactions()) {
@@ -52,7 +53,6 @@ public record PerformancePage(Path docs) {
         String machine = "Measured with: "
                 + describe(results.stream().map(BenchResult::machine).toList());
         (transactions.isEmpty() ? coordination : transactions).add(machine);
-        Summary summary = new Summary(results);
         List<String> overview = summary.inMarkdown();
         if (Files.readString(docs.resolve("performance.md")).contains(SUMMARY_BEGIN)) {
             write(SUMMARY_BEGIN, overview, SUMMARY_END);

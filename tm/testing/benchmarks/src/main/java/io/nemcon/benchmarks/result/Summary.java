@@ -98,6 +98,15 @@ final class Summary {
                 .toList();
     }
 
+    /** Returns whether this row is of another system whose throughput the summary already gives as a ratio. */
+    boolean comparesWith(Row row) {
+        return lines.stream()
+                .flatMap(line -> line.ratios().stream())
+                .map(PairedRatio::theirs)
+                .anyMatch(peer ->
+                        peer.workload().equals(row.workload()) && peer.system().equals(row.system()));
+    }
+
     /** Returns no lines if the results have none of the comparisons. */
     List<String> inMarkdown() {
         if (lines.isEmpty()) {

@@ -93,6 +93,21 @@ class PerformancePageTest {
     }
 
     @Test
+    void aThroughputThatTheSummaryGivesAsARatioIsNotRepeated() throws IOException {
+        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        List<Row> rounds = List.of(
+                row("nemcon-embedded", 1_200, 0, 0), row("narayana-artemis", 1_000, 0, 0), row("atomikos", 700, 0, 0));
+
+        new PerformancePage(docs).write(List.of(BenchResult.ofRounds(rounds, null, MACHINE, Map.of())));
+
+        assertThat(page)
+                .content()
+                .doesNotContain("1,000")
+                .containsPattern("atomikos +\\| +700 \\|")
+                .containsPattern("narayana-artemis \\| +2.5 \\|");
+    }
+
+    @Test
     void aResultWithoutRoundsAndTimersIsStillReported() throws IOException {
         Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
         String json = "{'rows':[{'workload':'tm','system':'nemcon-embedded','threads':1,'tps':300},"
@@ -119,7 +134,8 @@ class PerformancePageTest {
 
         assertThat(page)
                 .content()
-                .containsPattern("99th percentile in ms.*\n.*\n.*\\| +1,000 \\| +12 \\|")
+                .containsPattern("transactions a second.*\n.*\n.*\\| narayana \\| +1,000 \\|")
+                .containsPattern("99th percentile in ms.*\n.*\n.*\\| narayana \\| +12 \\|")
                 .containsPattern("\\| nemcon-3nodes \\| +3 \\| +5 ms \\| +9 ms \\| +40 ms \\|");
     }
 
