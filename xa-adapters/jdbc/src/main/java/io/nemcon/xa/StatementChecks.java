@@ -7,6 +7,7 @@ import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.text.SqlText;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -55,10 +56,10 @@ final class StatementChecks {
         }
     }
 
-    void schemaChanged(String sql) {
+    void schemaChanged(SqlText statement) {
         CatalogChecks known = catalog;
         if (known != null) {
-            known.schemaChanged(sql);
+            known.schemaChanged(statement);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -19,7 +21,7 @@ final class H2CommitRules extends CommitRules {
     };
 
     H2CommitRules() {
-        super(true, Savepoints.ROLLBACK);
+        super(SqlDialect.H2, true, Savepoints.ROLLBACK);
     }
 
     @Override
@@ -29,9 +31,9 @@ final class H2CommitRules extends CommitRules {
     }
 
     @Override
-    protected boolean changesSchemaAndCommits(String firstWord, String sql) {
-        String command = H2WorkTracker.committingCommand(firstWord, sql);
-        return super.changesSchemaAndCommits(firstWord, sql)
+    protected boolean changesSchemaAndCommits(SqlText statement) {
+        String command = H2WorkTracker.committingCommand(statement);
+        return super.changesSchemaAndCommits(statement)
                 || !(command.isEmpty() || command.equalsIgnoreCase("set autocommit"));
     }
 

@@ -1,15 +1,14 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.LocalWork;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +36,13 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
             "truncate");
 
     /** The database-wide and transaction settings whose SET statement implicitly commits the open transaction. */
-    private static final Pattern IMPLICIT_COMMIT_SETTINGS = Pattern.compile(
-            "(allow_literals|authenticator|autocommit|builtin_alias_override|cache_size|collation|create_build|database|"
-                    + "database_event_listener|db_close_delay|default_lock_timeout|default_null_ordering|default_table_type|exclusive|"
-                    + "foreign_key_checks|ignore_catalogs|ignorecase|java_object_serializer|lock_mode|max_length_inplace_lob|"
-                    + "max_log_size|max_memory_rows|max_memory_undo|max_operation_memory|mode|optimize_reuse_results|password|"
-                    + "query_statistics|query_statistics_max_entries|redo_log_binary|referential_integrity|salt|"
-                    + "session\\s+characteristics|trace_max_file_size)\\b",
-            Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern SET_KEYWORD = Pattern.compile("\\bset\\s+", Pattern.CASE_INSENSITIVE);
+    private static final Set<String> IMPLICIT_COMMIT_SETTINGS = Set.of("""
+            allow_literals authenticator autocommit builtin_alias_override cache_size collation create_build database
+            database_event_listener db_close_delay default_lock_timeout default_null_ordering default_table_type
+            exclusive foreign_key_checks ignore_catalogs ignorecase java_object_serializer lock_mode
+            max_length_inplace_lob max_log_size max_memory_rows max_memory_undo max_operation_memory mode
+            optimize_reuse_results password query_statistics query_statistics_max_entries redo_log_binary
+            referential_integrity salt trace_max_file_size""".split("\\s"));
 
     /**
      * The first keywords of statements that do not end a transaction. For these, a server's transaction id is not
@@ -92,8 +88,13 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
     }
 
     @Override
-    public void requireAllowed(String firstWord, String sql) throws SQLException {
-        String committing = committingCommand(firstWord, sql);
+    public SqlDialect dialect() {
+        return SqlDialect.H2;
+    }
+
+    @Override
+    public void requireAllowed(SqlText statement) throws SQLException {
+        String committing = committingCommand(statement);
         if (!committing.isEmpty()) {
             throw new SQLException(
                     committing.toUpperCase(Locale.ROOT)
@@ -104,17 +105,15 @@ final class H2WorkTracker implements TransactionWatch, ObservedWork {
     }
 
     /** Returns the command by which the statement commits the open transaction; empty if there is none. */
-    static String committingCommand(String firstWord, String sql) {
-        return IMPLICIT_COMMIT_KEYWORDS.contains(firstWord) ? firstWord : findCommittingSetting(firstWord, sql);
-    }
-
-    private static String findCommittingSetting(String firstWord, String sql) {
-        if (!firstWord.equals("set")) {
-            return "";
+    static String committingCommand(SqlText statement) {
+        if (!statement.beginsWith("set")) {
+            return IMPLICIT_COMMIT_KEYWORDS.contains(statement.firstWord()) ? statement.firstWord() : "";
         }
-        Matcher set = SET_KEYWORD.matcher(sql);
-        Matcher setting = IMPLICIT_COMMIT_SETTINGS.matcher(sql);
-        return set.find() && setting.region(set.end(), sql.length()).lookingAt() ? "set " + setting.group() : "";
+        if (statement.beginsWith("set", "session", "characteristics")) {
+            return "set session characteristics";
+        }
+        String setting = statement.tokens().word(statement.start() + 1);
+        return IMPLICIT_COMMIT_SETTINGS.contains(setting) ? "set " + setting : "";
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nemcon.xa.handle;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.xa.text.SqlText;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,22 +32,20 @@ public final class BranchRisks {
 
     /** Checks the risks of work that changes rows. Work without SQL is that of an updatable result set. */
     void beforeChange(SqlText text) throws SQLException {
-        if (changesRows(text)) {
+        if (text.changesRows()) {
             context.beforeChange();
-            catalog.beforeChange(text.sql());
-        } else if (!text.sql().isEmpty()) {
-            catalog.beforeQuery(text.sql());
+            catalog.beforeChange(text);
+        } else if (!text.isEmpty()) {
+            catalog.beforeQuery(text);
         }
-    }
-
-    static boolean changesRows(SqlText text) {
-        return !text.onlyReads() && (text.sql().isEmpty() || RowChanges.in(text.sql()));
     }
 
     /** Called after work that has succeeded. */
     void afterWork(SqlText text) {
-        if (!text.onlyReads() && RowChanges.isDefinition(text.sql())) {
-            catalog.schemaChanged(text.sql());
+        for (SqlText statement : text.statements()) {
+            if (statement.isDefinition()) {
+                catalog.schemaChanged(statement);
+            }
         }
     }
 

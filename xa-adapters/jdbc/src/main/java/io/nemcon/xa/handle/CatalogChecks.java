@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -13,10 +14,10 @@ public interface CatalogChecks {
         OfBranch NONE = new OfBranch() {};
 
         /** Called before a statement that changes rows, and throws to refuse it. */
-        default void beforeChange(String sql) throws SQLException {}
+        default void beforeChange(SqlText text) throws SQLException {}
 
         /** Called before any other statement, which may call a function that writes, and throws to refuse it. */
-        default void beforeQuery(String sql) throws SQLException {}
+        default void beforeQuery(SqlText text) throws SQLException {}
 
         /** Called before Nemcon itself works in the branch, for example to write to an outbox. */
         default void beforeOwnStatements() {}
@@ -27,7 +28,7 @@ public interface CatalogChecks {
         }
 
         /** Called after a statement that has changed the schema. */
-        default void schemaChanged(String sql) {}
+        default void schemaChanged(SqlText text) {}
 
         /** Called directly after the branch has ended, if its connection still works. Usually sends nothing. */
         default void afterEnd() throws SQLException {}
@@ -39,5 +40,5 @@ public interface CatalogChecks {
     OfBranch ofBranch(Connection connection, StatementRisks risks) throws SQLException;
 
     /** Called after a statement outside of transactions that has changed the schema. */
-    default void schemaChanged(String sql) {}
+    default void schemaChanged(SqlText text) {}
 }

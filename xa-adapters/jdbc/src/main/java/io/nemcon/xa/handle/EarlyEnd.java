@@ -2,6 +2,7 @@ package io.nemcon.xa.handle;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.text.SqlText;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * statement. Thread-safe.
  */
 final class EarlyEnd {
-
-    private static final TextCache<Boolean> PLAIN_READS = new TextCache<>(PlainReads::onlyReads);
 
     private final BranchContext context;
     private final RunningWork running;
@@ -34,7 +33,7 @@ final class EarlyEnd {
         if (!context.servesCalls()) {
             return;
         }
-        if (!text.onlyReads() || !(text.sql().isEmpty() || PLAIN_READS.get(text.sql()))) {
+        if (!text.onlyReads() || !(text.isEmpty() || text.isPlainRead())) {
             keepConnection();
             context.onPossibleWrite(!text.onlyReads());
         }

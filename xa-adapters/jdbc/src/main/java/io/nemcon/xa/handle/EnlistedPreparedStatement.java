@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,10 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** A prepared statement of a handle. Its SQL was checked when it was prepared. */
 final class EnlistedPreparedStatement extends EnlistedStatement<PreparedStatement> implements DelegatedParameters {
 
-    private static final TextCache<SqlText> TEXTS = new TextCache<>(SqlText::of);
-
-    EnlistedPreparedStatement(EnlistedConnection handle, PreparedStatement target, String sql) {
-        super(handle, target, TEXTS.get(sql));
+    EnlistedPreparedStatement(EnlistedConnection handle, PreparedStatement target, SqlText text) {
+        super(handle, target, text);
     }
 
     @Override

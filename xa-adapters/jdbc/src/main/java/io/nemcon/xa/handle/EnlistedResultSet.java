@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.NClob;

@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -96,7 +97,7 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @Override
     public void addBatch(String sql) throws SQLException {
-        SqlText added = allowed(sql);
+        SqlText added = handle.accept(sql);
         handle.gate().risks().beforeChange(added); // Only one of the batch's texts is kept until it runs.
         kept = kept.mayEnd() ? kept : added;
         target.addBatch(sql);
@@ -109,67 +110,67 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
 
     @Override
     public @Nullable ResultSet executeQuery(String sql) throws SQLException {
-        return query(allowed(sql), () -> target.executeQuery(sql));
+        return query(handle.accept(sql), () -> target.executeQuery(sql));
     }
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        return run(allowed(sql), () -> target.execute(sql));
+        return run(handle.accept(sql), () -> target.execute(sql));
     }
 
     @Override
     public boolean execute(String sql, int generatedKeys) throws SQLException {
-        return run(allowed(sql), () -> target.execute(sql, generatedKeys));
+        return run(handle.accept(sql), () -> target.execute(sql, generatedKeys));
     }
 
     @Override
     public boolean execute(String sql, int[] keyColumns) throws SQLException {
-        return run(allowed(sql), () -> target.execute(sql, keyColumns));
+        return run(handle.accept(sql), () -> target.execute(sql, keyColumns));
     }
 
     @Override
     public boolean execute(String sql, String[] keyColumns) throws SQLException {
-        return run(allowed(sql), () -> target.execute(sql, keyColumns));
+        return run(handle.accept(sql), () -> target.execute(sql, keyColumns));
     }
 
     @Override
     public int executeUpdate(String sql) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeUpdate(sql));
     }
 
     @Override
     public int executeUpdate(String sql, int generatedKeys) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, generatedKeys));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeUpdate(sql, generatedKeys));
     }
 
     @Override
     public int executeUpdate(String sql, int[] keyColumns) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
     }
 
     @Override
     public int executeUpdate(String sql, String[] keyColumns) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeUpdate(sql, keyColumns));
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeLargeUpdate(sql));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int generatedKeys) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, generatedKeys));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeLargeUpdate(sql, generatedKeys));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int[] keyColumns) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
     }
 
     @Override
     public long executeLargeUpdate(String sql, String[] keyColumns) throws SQLException {
-        return run(allowed(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
+        return run(handle.accept(sql).thatWrites(), () -> target.executeLargeUpdate(sql, keyColumns));
     }
 
     @Override
@@ -180,12 +181,6 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
     @Override
     public long[] executeLargeBatch() throws SQLException {
         return run(kept.thatWrites(), target::executeLargeBatch);
-    }
-
-    private SqlText allowed(String sql) throws SQLException {
-        handle.requireUsable();
-        handle.gate().requireAllowed(sql);
-        return SqlText.of(sql);
     }
 
     @SuppressWarnings("unchecked") // the gate returns what the call does

@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.lang.reflect.Proxy;
 import java.sql.CallableStatement;
 import java.sql.DatabaseMetaData;
@@ -12,8 +13,8 @@ final class HandleProxies {
 
     private HandleProxies() {}
 
-    static CallableStatement callable(EnlistedConnection handle, CallableStatement target, String sql) {
-        EnlistedPreparedStatement prepared = new EnlistedPreparedStatement(handle, target, sql);
+    static CallableStatement callable(EnlistedConnection handle, CallableStatement target, SqlText text) {
+        EnlistedPreparedStatement prepared = new EnlistedPreparedStatement(handle, target, text);
         CallableStatement callable = wrap(CallableStatement.class, new CallableProxy(handle, target, prepared));
         prepared.standBehind(callable);
         return callable;

@@ -3,6 +3,7 @@ package io.nemcon.xa.handle;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlText;
 import java.sql.CallableStatement;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -23,14 +24,14 @@ final class OpenStatements {
         return new EnlistedStatement<>(handle, statement, SqlText.NONE);
     }
 
-    PreparedStatement prepared(String sql, PreparedStatement statement) {
+    PreparedStatement prepared(SqlText text, PreparedStatement statement) {
         add(statement);
-        return new EnlistedPreparedStatement(handle, statement, sql);
+        return new EnlistedPreparedStatement(handle, statement, text);
     }
 
-    CallableStatement callable(String sql, CallableStatement statement) {
+    CallableStatement callable(SqlText text, CallableStatement statement) {
         add(statement);
-        return HandleProxies.callable(handle, statement, sql);
+        return HandleProxies.callable(handle, statement, text);
     }
 
     private void add(Statement statement) {

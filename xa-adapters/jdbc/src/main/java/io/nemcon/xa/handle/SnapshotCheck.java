@@ -1,11 +1,11 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.agent.internal.DriverConnections;
+import io.nemcon.xa.text.SqlText;
+import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,14 +21,7 @@ final class SnapshotCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCheck.class);
 
-    private static final Set<String> QUERIES = Set.of("select", "with");
-    private static final Pattern READS_TABLE = Pattern.compile("\\bfrom\\b(?!\\s+dual\\b)", Pattern.CASE_INSENSITIVE);
-    private static final Pattern LOCKS_ROWS =
-            Pattern.compile("\\bfor\\s+(?:update|share)\\b|\\bin\\s+share\\s+mode\\b", Pattern.CASE_INSENSITIVE);
-    private static final TextCache<Boolean> TAKES_SNAPSHOT =
-            new TextCache<>(sql -> QUERIES.contains(SqlText.firstWord(sql, 0))
-                    && READS_TABLE.matcher(sql).find()
-                    && !LOCKS_ROWS.matcher(sql).find());
+    private static final SqlText.Fact<Boolean> TAKES_SNAPSHOT = new SqlText.Fact<>(SnapshotCheck::takesSnapshot);
 
     private final SnapshotMarkers markers;
     private final Connection connection;
@@ -59,11 +52,25 @@ final class SnapshotCheck {
 
     /** Returns why the statement must not run, if it must not. */
     Optional<String> beforeStatement(SqlText text) {
-        if ((taken && unseen == null) || !TAKES_SNAPSHOT.get(text.sql())) {
+        if ((taken && unseen == null) || !text.get(TAKES_SNAPSHOT)) {
             return Optional.empty();
         }
         taken = true;
         return verify();
+    }
+
+    /** Whether the text is a query that reads a table without locking its rows. */
+    private static boolean takesSnapshot(SqlText text) {
+        Tokens tokens = text.tokens();
+        int from = tokens.find(0, "from");
+        while (tokens.is(from + 1, "dual")) {
+            from = tokens.find(from + 1, "from");
+        }
+        return tokens.isAny(text.start(), "select", "with")
+                && from < tokens.size()
+                && !tokens.hasSequence("for", "update")
+                && !tokens.hasSequence("for", "share")
+                && !tokens.hasSequence("in", "share", "mode");
     }
 
     /** Returns why the branch's reads can't be trusted, if they can't. */

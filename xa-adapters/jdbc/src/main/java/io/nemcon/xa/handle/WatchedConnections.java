@@ -2,6 +2,8 @@ package io.nemcon.xa.handle;
 
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,11 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Wraps connections that belong to no transaction, so that each write is checked for risks before it runs, and is
  * guarded by the distributed locks of its thread. All else stays as it is: a wrapper has the public interfaces of its
  * connection, and unwraps to whatever that does. Thread-safe.
- *
- * @param schemaChanges gets each statement that has changed the schema
  */
-public record WatchedConnections(
-        ResourceName resource, Enlister enlister, Guard guard, Consumer<String> schemaChanges) {
+public final class WatchedConnections {
 
     /** Runs work as a transaction of its own, whose only branch is on the given connection in auto-commit mode. */
     public interface Guard {
@@ -30,10 +29,36 @@ public record WatchedConnections(
         Object run(Connection handle) throws SQLException;
     }
 
+    private final ResourceName resource;
+    private final Enlister enlister;
+    private final Guard guard;
+    private final Consumer<SqlText> schemaChanges;
+
+    /** Null until the first statement runs. */
+    private volatile @Nullable SqlDialect dialect;
+
+    /** @param schemaChanges gets each statement that has changed the schema */
+    public WatchedConnections(ResourceName resource, Enlister enlister, Guard guard, Consumer<SqlText> schemaChanges) {
+        this.resource = resource;
+        this.enlister = enlister;
+        this.guard = guard;
+        this.schemaChanges = schemaChanges;
+    }
+
     /** Returns the connection for the application. */
     public Connection watch(Connection connection) {
         return WatchedObject.connection(
-                connection, new WatchedSession(connection, resource.value(), enlister, guard, schemaChanges));
+                connection,
+                new WatchedSession(connection, resource.value(), enlister, guard, this::read, schemaChanges));
+    }
+
+    private SqlText read(String sql, Connection connection) throws SQLException {
+        SqlDialect known = dialect;
+        if (known == null) {
+            known = SqlDialect.of(connection);
+            dialect = known;
+        }
+        return known.read(sql, connection);
     }
 
     /** Returns the connection behind a wrapper, as its pool knows it; any other connection as it is. */

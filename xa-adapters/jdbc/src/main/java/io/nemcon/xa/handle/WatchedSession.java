@@ -4,81 +4,80 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.handle.WatchedConnections.Guard;
+import io.nemcon.xa.text.SqlText;
+import io.nemcon.xa.text.Tokens;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of one {@linkplain WatchedConnections watched connection}. As thread-safe as that is. */
 final class WatchedSession {
 
-    /** SQL that begins a transaction although JDBC's auto-commit mode is on. */
-    private static final Pattern BEGINS = caseless("(?:^|;)\\s*+(?:begin(?:\\s++(?:work|transaction|isolation|read)\\b"
-            + "|\\s*+(?:;|$))|start\\s++transaction\\b|xa\\s++(?:start|begin)\\b|lock\\s++tables?\\b)");
-
-    private static final Pattern ENDS =
-            caseless("(?:^|;)\\s*+(?:(?:commit|rollback|end|abort)(?:\\s++(?:work|transaction))?|unlock\\s++tables?"
-                    + "|(?:xa\\s++(?:commit|rollback)|prepare\\s++transaction)\\s[^;]*+)[\\s;]*+$");
-
-    private static final Pattern SETS_AUTO_COMMIT =
-            caseless("\\s*+set\\s[^;]{0,20}autocommit\\W++(?:(0|off|false)\\b)?");
+    /** See {@link io.nemcon.xa.text.SqlDialect#read}. */
+    interface Reader {
+        SqlText read(String sql, Connection connection) throws SQLException;
+    }
 
     private final Connection connection;
     private final String resource;
     private final Enlister enlister;
     private final Guard guard;
-    private final Consumer<String> schemaChanges;
+    private final Reader reader;
+    private final Consumer<SqlText> schemaChanges;
 
     private boolean begunBySql;
     private boolean autoCommitOffBySql;
 
     WatchedSession(
-            Connection connection, String resource, Enlister enlister, Guard guard, Consumer<String> schemaChanges) {
+            Connection connection,
+            String resource,
+            Enlister enlister,
+            Guard guard,
+            Reader reader,
+            Consumer<SqlText> schemaChanges) {
         this.connection = connection;
         this.resource = resource;
         this.enlister = enlister;
         this.guard = guard;
+        this.reader = reader;
         this.schemaChanges = schemaChanges;
     }
 
     /**
      * Runs a statement, a batch, or a change of an updatable result set.
      *
-     * @param texts the SQL that the call runs; an empty text for a result set
+     * @param sqls the SQL that the call runs; an empty text for a result set
      */
     @Nullable
-    Object run(Statement statement, List<String> texts, WorkGate.Work call) throws SQLException {
-        String change = firstChangeIn(texts);
+    Object run(Statement statement, List<String> sqls, WorkGate.Work call) throws SQLException {
+        List<SqlText> texts = new ArrayList<>(sqls.size());
+        SqlText change = null;
+        for (String sql : sqls) {
+            SqlText text = sql.isEmpty() ? SqlText.NONE : reader.read(sql, connection);
+            change = change == null && text.changesRows() ? text : change;
+            texts.add(text);
+        }
         Object result = change == null ? call.run() : write(statement, texts, change, call);
-        for (String sql : texts) {
-            afterStatement(sql);
+        for (SqlText text : texts) {
+            text.statements().forEach(this::afterStatement);
         }
         return result;
     }
 
-    private static @Nullable String firstChangeIn(List<String> texts) {
-        for (String sql : texts) {
-            if (sql.isEmpty() || RowChanges.in(sql)) {
-                return sql;
-            }
-        }
-        return null;
-    }
-
-    private @Nullable Object write(Statement statement, List<String> texts, String change, WorkGate.Work call)
+    private @Nullable Object write(Statement statement, List<SqlText> texts, SqlText change, WorkGate.Work call)
             throws SQLException {
         enlister.beforeUnenlistedWrite(resource);
         String lock = enlister.lockThatNeedsGuard();
         if (lock == null || texts.stream().allMatch(WatchedSession::changesSchema)) {
             return call.run();
         }
-        if (isInOwnTransaction() || BEGINS.matcher(change).find()) {
+        if (isInOwnTransaction() || change.statements().stream().anyMatch(WatchedSession::beginsTransaction)) {
             RiskRegistry.of(enlister.risks())
                     .checkStatement(
                             RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
@@ -92,26 +91,25 @@ final class WatchedSession {
     }
 
     /** TRUNCATE commits by itself in most databases. */
-    private static boolean changesSchema(String sql) {
-        return RowChanges.isDefinition(sql) || SqlText.firstWord(sql, 0).equals("truncate");
+    private static boolean changesSchema(SqlText text) {
+        return text.isDefinition() || text.beginsWith("truncate");
     }
 
     private boolean isInOwnTransaction() throws SQLException {
         return begunBySql || autoCommitOffBySql || !connection.getAutoCommit();
     }
 
-    private @Nullable Object runGuarded(Statement statement, List<String> texts, String change, WorkGate.Work call)
+    private @Nullable Object runGuarded(Statement statement, List<SqlText> texts, SqlText change, WorkGate.Work call)
             throws SQLException {
         try {
             return guard.run(connection, handle -> {
                 WorkGate gate = ((EnlistedConnection) handle).gate();
-                for (String sql : texts) {
-                    if (!sql.isEmpty()) {
-                        gate.requireAllowed(sql);
-                        gate.risks().beforeChange(SqlText.of(sql));
+                for (SqlText text : texts) {
+                    if (!text.isEmpty()) {
+                        gate.risks().beforeChange(gate.accept(text.sql()));
                     }
                 }
-                return gate.execute(statement, SqlText.of(change).thatWrites(), call);
+                return gate.execute(statement, change, call);
             });
         } catch (BatchUpdateException failed) {
             throw withNothingDone(failed);
@@ -128,28 +126,48 @@ final class WatchedSession {
         return undone;
     }
 
-    private void afterStatement(String sql) {
-        if (RowChanges.isDefinition(sql)) {
-            schemaChanges.accept(sql);
-        } else if (mayControlTransaction(sql)) {
-            begunBySql = (begunBySql || BEGINS.matcher(sql).find())
-                    && !ENDS.matcher(sql).find();
-            Matcher setting = SETS_AUTO_COMMIT.matcher(sql);
-            if (setting.lookingAt()) {
-                autoCommitOffBySql = setting.group(1) != null;
-            }
+    private void afterStatement(SqlText statement) {
+        if (statement.isDefinition()) {
+            schemaChanges.accept(statement);
+        } else if (statement.beginsWith("set")) {
+            noteAutoCommit(statement.tokens());
+        } else {
+            begunBySql = begunBySql ? !endsTransaction(statement) : beginsTransaction(statement);
         }
     }
 
-    /** Spares ordinary statements the patterns. */
-    private static boolean mayControlTransaction(String sql) {
-        return switch (SqlText.firstWord(sql, 0)) {
-            case "select", "insert", "update", "delete", "with", "" -> false;
-            default -> true;
+    private void noteAutoCommit(Tokens setting) {
+        int name = setting.find(0, "autocommit", "@@autocommit");
+        if (name < setting.size()) {
+            autoCommitOffBySql = setting.isAny(setting.skip(name + 1, "=", ":=", "to"), "0", "off", "false");
+        }
+    }
+
+    /** Whether the statement begins a transaction although JDBC's auto-commit mode is on. */
+    private static boolean beginsTransaction(SqlText statement) {
+        Tokens tokens = statement.tokens();
+        int second = statement.start() + 1;
+        return switch (statement.firstWord()) {
+            case "begin" ->
+                second == tokens.size()
+                        || tokens.isAny(second, ";", "work", "transaction", "tran", "isolation", "read");
+            case "start" -> tokens.is(second, "transaction");
+            case "xa" -> tokens.isAny(second, "start", "begin");
+            case "lock" -> tokens.isAny(second, "table", "tables");
+            default -> false;
         };
     }
 
-    private static Pattern caseless(String regex) {
-        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
+    private static boolean endsTransaction(SqlText statement) {
+        Tokens tokens = statement.tokens();
+        int second = statement.start() + 1;
+        return switch (statement.firstWord()) {
+            case "commit", "rollback", "end", "abort" ->
+                tokens.skip(second, "work", "transaction", "tran", ";") == tokens.size();
+            case "unlock" -> tokens.isAny(second, "table", "tables");
+            case "xa" -> tokens.isAny(second, "commit", "rollback");
+            case "prepare" -> tokens.is(second, "transaction");
+            default -> false;
+        };
     }
 }

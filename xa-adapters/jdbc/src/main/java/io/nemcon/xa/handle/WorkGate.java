@@ -5,6 +5,7 @@ import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -231,9 +232,11 @@ public final class WorkGate {
         place.setCatalog(catalog);
     }
 
-    /** Refuses SQL that is not among the {@link AllowedStatements}. */
-    void requireAllowed(String sql) throws SQLException {
-        AllowedStatements.require(sql, listener, context);
+    /** Reads the application's SQL, and refuses it unless it is among the {@link AllowedStatements}. */
+    SqlText accept(String sql) throws SQLException {
+        SqlText text = listener.dialect().read(sql, connection);
+        AllowedStatements.require(text, listener, context);
+        return text;
     }
 
     /**

@@ -1,18 +1,23 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Listens to the work that passes a {@link WorkGate}, on the thread that does it. */
 public interface WorkListener {
 
+    /** How this database writes quotes and comments. */
+    default SqlDialect dialect() {
+        return SqlDialect.STANDARD;
+    }
+
     /**
-     * Throws if this database can't run the statement in a transaction. Called before it runs.
-     *
-     * @param firstWord the statement's first word, in lower case
-     * @param sql the statement, and what follows it in the same string if its end is in doubt
+     * Throws if this database can't run the statement in a transaction. Called before it runs, for each of the
+     * {@linkplain SqlText#statements statements} of a text.
      */
-    default void requireAllowed(String firstWord, String sql) throws SQLException {}
+    default void requireAllowed(SqlText statement) throws SQLException {}
 
     /** Sets the schema until the transaction ends; returns false if this database can set it for the session only. */
     default boolean setSchemaOfTransaction(String schema) throws SQLException {

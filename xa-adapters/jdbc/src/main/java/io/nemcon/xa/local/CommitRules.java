@@ -1,8 +1,9 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.xa.handle.ConnectionErrors;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -41,16 +42,18 @@ public class CommitRules {
     /** The SQLSTATEs of violated constraints and of rollbacks, except "statement completion unknown". */
     private static final Pattern REFUSALS = Pattern.compile("(?:23|40(?!003)).*");
 
+    private final SqlDialect dialect;
     private final boolean definitionsCommit;
     private final Savepoints savepoints;
     private final boolean savepointsInSql;
 
     /** Creates the rules of a database that has the standard statements for savepoints. */
-    protected CommitRules(boolean definitionsCommit, Savepoints savepoints) {
-        this(definitionsCommit, savepoints, true);
+    protected CommitRules(SqlDialect dialect, boolean definitionsCommit, Savepoints savepoints) {
+        this(dialect, definitionsCommit, savepoints, true);
     }
 
-    private CommitRules(boolean definitionsCommit, Savepoints savepoints, boolean savepointsInSql) {
+    private CommitRules(SqlDialect dialect, boolean definitionsCommit, Savepoints savepoints, boolean savepointsInSql) {
+        this.dialect = dialect;
         this.definitionsCommit = definitionsCommit;
         this.savepoints = savepoints;
         this.savepointsInSql = savepointsInSql;
@@ -59,9 +62,14 @@ public class CommitRules {
     /** @param connection in auto-commit mode, and left so */
     static CommitRules ofUnknownDatabase(Connection connection) throws SQLException {
         return new CommitRules(
+                SqlDialect.of(connection),
                 connection.getMetaData().dataDefinitionCausesTransactionCommit(),
                 SavepointProbe.run(connection),
                 false);
+    }
+
+    final SqlDialect dialect() {
+        return dialect;
     }
 
     final Savepoints savepoints() {
@@ -78,19 +86,20 @@ public class CommitRules {
     }
 
     /** Returns the command by which this statement is known to end the transaction; empty if there is none. */
-    protected String endingCommand(String firstWord, String sql) {
-        return definitionsCommit && LocalWork.DEFINITIONS.contains(firstWord) ? firstWord.toUpperCase(Locale.ROOT) : "";
+    protected String endingCommand(SqlText statement) {
+        return definitionsCommit && LocalWork.isDefinition(statement)
+                ? statement.firstWord().toUpperCase(Locale.ROOT)
+                : "";
     }
 
     /** Whether this statement changes the schema or a setting of the whole database, and commits the work before it. */
-    protected boolean changesSchemaAndCommits(String firstWord, String sql) {
-        return LocalWork.DEFINITIONS.contains(firstWord)
-                && !endingCommand(firstWord, sql).isEmpty();
+    protected boolean changesSchemaAndCommits(SqlText statement) {
+        return LocalWork.isDefinition(statement) && !endingCommand(statement).isEmpty();
     }
 
     /** Whether statements of this kind can end a transaction, as the call of a procedure can. */
-    protected boolean isSuspect(String sql) {
-        return !isOrdinary(SqlText.of(sql));
+    protected boolean isSuspect(SqlText text) {
+        return !isOrdinary(text);
     }
 
     private boolean isOrdinary(SqlText text) {
@@ -98,7 +107,7 @@ public class CommitRules {
         return !text.isSeveral()
                 && !text.mayEnd()
                 && (ORDINARY.contains(word)
-                        || !definitionsCommit && LocalWork.DEFINITIONS.contains(word)
+                        || !definitionsCommit && LocalWork.isDefinition(text)
                         || word.equals("set")
                                 && !text.sql().toLowerCase(Locale.ROOT).contains("autocommit"));
     }

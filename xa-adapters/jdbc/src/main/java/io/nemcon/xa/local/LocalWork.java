@@ -1,9 +1,9 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.handle.PlainReads;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalWork implements WorkListener, ObservedWork {
 
-    static final Set<String> DEFINITIONS =
+    private static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "truncate", "rename", "grant", "revoke", "comment");
 
+    private final SqlDialect dialect;
     private final boolean definitionsCommit;
     private volatile String firstFailure = "";
     private volatile boolean any;
@@ -25,15 +26,26 @@ public final class LocalWork implements WorkListener, ObservedWork {
     private volatile @Nullable SQLException rolledBackBy;
 
     /** @param definitionsCommit whether schema changes commit what was done before them */
-    public LocalWork(boolean definitionsCommit) {
+    public LocalWork(SqlDialect dialect, boolean definitionsCommit) {
+        this.dialect = dialect;
         this.definitionsCommit = definitionsCommit;
     }
 
     @Override
-    public void requireAllowed(String firstWord, String sql) throws SQLException {
-        if (definitionsCommit && DEFINITIONS.contains(firstWord)) {
-            throw refusal(firstWord.toUpperCase(Locale.ROOT));
+    public SqlDialect dialect() {
+        return dialect;
+    }
+
+    @Override
+    public void requireAllowed(SqlText statement) throws SQLException {
+        if (definitionsCommit && isDefinition(statement)) {
+            throw refusal(statement.firstWord().toUpperCase(Locale.ROOT));
         }
+    }
+
+    /** Whether it is among the statements of which a driver says whether they commit. */
+    static boolean isDefinition(SqlText statement) {
+        return DEFINITIONS.contains(statement.firstWord()) && !statement.changesOnlySession();
     }
 
     static SQLException refusal(String command) {
@@ -46,7 +58,7 @@ public final class LocalWork implements WorkListener, ObservedWork {
     @Override
     public void starting(SqlText text) {
         any = true;
-        boolean reads = text.onlyReads() && (text.sql().isEmpty() || PlainReads.onlyReads(text.sql()));
+        boolean reads = text.onlyReads() && (text.isEmpty() || text.isPlainRead());
         if (!reads) {
             mayHaveWritten = true;
         }

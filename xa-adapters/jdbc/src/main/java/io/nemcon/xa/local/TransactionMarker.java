@@ -1,9 +1,8 @@
 package io.nemcon.xa.local;
 
-import io.nemcon.xa.handle.PlainReads;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.CommitRules.Savepoints;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -31,7 +30,7 @@ final class TransactionMarker {
     private final Connection connection;
     private final CommitRules rules;
     private final TransactionWatch watch;
-    private final Consumer<String> onCommitted;
+    private final Consumer<SqlText> onCommitted;
 
     private volatile boolean wanted;
     private volatile boolean isSet;
@@ -44,10 +43,10 @@ final class TransactionMarker {
     private volatile @Nullable Savepoint ofDriver;
 
     /** A suspect statement that was accepted and may run next, for example in a batch. */
-    private volatile @Nullable String accepted;
+    private volatile @Nullable SqlText accepted;
 
     /** The latest suspect statement since the savepoint was set. */
-    private volatile @Nullable String suspect;
+    private volatile @Nullable SqlText suspect;
 
     /** Whether the database may have rolled back because of an error, which also removes the savepoint. */
     private volatile boolean mayBeRolledBack;
@@ -65,7 +64,7 @@ final class TransactionMarker {
     private volatile boolean missing;
 
     /** @param onCommitted gets a statement that has committed, after which the transaction goes on */
-    TransactionMarker(Connection connection, CommitRules rules, TransactionWatch watch, Consumer<String> onCommitted) {
+    TransactionMarker(Connection connection, CommitRules rules, TransactionWatch watch, Consumer<SqlText> onCommitted) {
         this.onCommitted = onCommitted;
         this.watch = watch;
         this.connection = connection;
@@ -73,28 +72,28 @@ final class TransactionMarker {
     }
 
     /** Notes a statement that is going to run. Throws if it may end the transaction and that could not be detected. */
-    void accept(String firstWord, String sql) throws SQLException {
-        boolean isSuspect = rules.isSuspect(sql);
+    void accept(SqlText statement) throws SQLException {
+        boolean isSuspect = rules.isSuspect(statement);
         if (rules.savepoints() == Savepoints.NONE || yielded) {
             if (isSuspect) {
-                throw undetectable(firstWord);
+                throw undetectable(statement.firstWord());
             }
             return;
         }
         if (isSuspect) {
-            accepted = sql;
+            accepted = statement;
         }
-        if (firstWord.equals("savepoint")) {
+        if (statement.beginsWith("savepoint")) {
             applicationHasSavepoints = true;
         }
-        if (!wanted && (isSuspect || applicationHasSavepoints || needsSavepoint(firstWord, sql))) {
+        if (!wanted && (isSuspect || applicationHasSavepoints || needsSavepoint(statement))) {
             wanted = true;
         }
     }
 
     /** SET TRANSACTION has to come before any savepoint. */
-    private boolean needsSavepoint(String firstWord, String sql) {
-        return watch.needsSavepointForWrites() && !firstWord.equals("set") && !PlainReads.onlyReads(sql);
+    private boolean needsSavepoint(SqlText statement) {
+        return watch.needsSavepointForWrites() && !statement.beginsWith("set") && !statement.isPlainRead();
     }
 
     private static SQLException undetectable(String firstWord) {
@@ -110,7 +109,7 @@ final class TransactionMarker {
         if (!wanted) {
             return;
         }
-        String next = !text.sql().isEmpty() && rules.isSuspect(text.sql()) ? text.sql() : accepted;
+        SqlText next = !text.isEmpty() && rules.isSuspect(text) ? text : accepted;
         accepted = null;
         boolean due = suspect != null || mayBeRolledBack && next != null;
         if (rules.savepoints() == Savepoints.RELEASE_UNNESTED
@@ -124,7 +123,7 @@ final class TransactionMarker {
             throw new SQLException(failedCheck, "2D000");
         }
         if (yielded && next != null) {
-            throw undetectable(SqlText.of(next).firstWord());
+            throw undetectable(next.firstWord());
         }
         try {
             mark(next);
@@ -134,7 +133,7 @@ final class TransactionMarker {
         }
     }
 
-    private void mark(@Nullable String next) throws SQLException {
+    private void mark(@Nullable SqlText next) throws SQLException {
         if (!isSet && !yielded) {
             set();
         }
@@ -274,8 +273,8 @@ final class TransactionMarker {
     }
 
     private String describeSuspect() {
-        String sql = suspect;
-        return sql == null ? "a statement" : SqlText.of(sql).beginning();
+        SqlText text = suspect;
+        return text == null ? "a statement" : text.beginning();
     }
 
     private void execute(String sql) throws SQLException {

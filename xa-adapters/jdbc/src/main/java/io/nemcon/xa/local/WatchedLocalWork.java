@@ -2,11 +2,12 @@ package io.nemcon.xa.local;
 
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.local.TransactionWatch.Effect;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     /** Refuses nothing by itself. */
-    private final LocalWork work = new LocalWork(false);
+    private final LocalWork work;
 
     private final CommitRules rules;
     private final TransactionMarker marker;
@@ -40,20 +41,21 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     WatchedLocalWork(Connection connection, CommitRules rules, ImplicitCommits implicitCommits, StatementRisks risks)
             throws SQLException {
+        this.work = new LocalWork(rules.dialect(), false);
         this.rules = rules;
         this.implicitCommits = implicitCommits;
         this.watch = rules.watch(connection);
-        this.marker = new TransactionMarker(connection, rules, watch, sql -> onHiddenCommit(sql, risks));
+        this.marker = new TransactionMarker(connection, rules, watch, text -> onHiddenCommit(text, risks));
     }
 
     /** The transaction goes on, because only its commit can make it whole. */
-    private static void onHiddenCommit(String sql, StatementRisks risks) {
+    private static void onHiddenCommit(SqlText text, StatementRisks risks) {
         if (risks.needsAtomicity()) {
             risks.registry()
                     .notChecked(
                             RiskKind.IMPLICIT_COMMIT,
                             risks.resource(),
-                            SqlText.of(sql).beginning()
+                            text.beginning()
                                     + " has committed the work before it, which Nemcon could not see"
                                     + " in time. Run it outside transactions");
         }
@@ -83,21 +85,26 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
-    public void requireAllowed(String firstWord, String sql) throws SQLException {
-        if (rules.changesSchemaAndCommits(firstWord, sql)
-                && implicitCommits.allow(firstWord.toUpperCase(Locale.ROOT))) {
+    public SqlDialect dialect() {
+        return rules.dialect();
+    }
+
+    @Override
+    public void requireAllowed(SqlText statement) throws SQLException {
+        if (rules.changesSchemaAndCommits(statement)
+                && implicitCommits.allow(statement.firstWord().toUpperCase(Locale.ROOT))) {
             marker.forget();
             return;
         }
-        String command = rules.endingCommand(firstWord, sql);
+        String command = rules.endingCommand(statement);
         if (!command.isEmpty()) {
             throw LocalWork.refusal(command);
         }
-        watch.requireAllowed(firstWord, sql);
+        watch.requireAllowed(statement);
         if (!implicitCommits.any()) {
-            marker.accept(firstWord, sql);
+            marker.accept(statement);
         }
-        if (unproven != null && firstWord.equals("savepoint")) {
+        if (unproven != null && statement.beginsWith("savepoint")) {
             hasLaterSavepoint = true;
         }
     }

@@ -1,9 +1,10 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import io.nemcon.xa.pool.DriverAccess;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +25,10 @@ final class PostgresCommitRules extends CommitRules {
     private final boolean showsDriver;
 
     PostgresCommitRules(Connection connection) throws SQLException {
-        super(connection.getMetaData().dataDefinitionCausesTransactionCommit(), Savepoints.RELEASE);
+        super(
+                SqlDialect.POSTGRESQL,
+                connection.getMetaData().dataDefinitionCausesTransactionCommit(),
+                Savepoints.RELEASE);
         this.showsDriver = DriverAccess.of(connection).adapter() != null;
     }
 
@@ -34,8 +38,8 @@ final class PostgresCommitRules extends CommitRules {
     }
 
     @Override
-    protected boolean isSuspect(String sql) {
-        return SqlText.of(sql).mayEnd();
+    protected boolean isSuspect(SqlText text) {
+        return text.mayEnd();
     }
 
     @Override

@@ -2,14 +2,10 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.ConnectionErrors;
-import io.nemcon.xa.handle.PlainReads;
-import io.nemcon.xa.handle.SqlText;
-import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.handle.WorkListener;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
 import org.postgresql.util.PSQLException;
@@ -21,34 +17,6 @@ import org.postgresql.util.PSQLException;
  * may do so. Thread-safe.
  */
 final class PostgresWork implements WorkListener, ObservedWork {
-
-    private static final Pattern CHANGE = Pattern.compile(
-            "\\bset\\s+(?:(?:session|local)\\s+)?(?:role|authorization|transaction\\b[^;]*\\bread\\s+only)\\b|set_config\\s*\\(\\s*'role'",
-            Pattern.CASE_INSENSITIVE);
-
-    /** One of these is in each text that {@link #CHANGE} finds. To look for them takes a fraction of the time. */
-    private static final List<String> OF_CHANGE = List.of("role", "authorization", "only");
-
-    /** Of a statement after which the transaction may keep its snapshot, or one that looks for undecided work. */
-    private static final List<String> WANTS_ALL = List.of("isolation", "nemcon_settled", "nemcon_locked");
-
-    private static final Pattern RESET_ALL = Pattern.compile("\\breset\\s+all\\b");
-
-    /** What the text of a statement suggests. */
-    private record Hints(
-            boolean changesSession, boolean wantsAllCommitted, boolean resetsAll, boolean mayCallFunction) {
-
-        static Hints of(String sql) {
-            String lower = sql.toLowerCase(Locale.ROOT);
-            return new Hints(
-                    hasAny(lower, OF_CHANGE) && CHANGE.matcher(sql).find(),
-                    hasAny(lower, WANTS_ALL),
-                    lower.contains("reset") && RESET_ALL.matcher(lower).find(),
-                    sql.indexOf('(') >= 0 && !PlainReads.onlyReads(sql));
-        }
-    }
-
-    private static final TextCache<Hints> HINTS = new TextCache<>(Hints::of);
 
     private final PostgresSession session;
 
@@ -92,6 +60,11 @@ final class PostgresWork implements WorkListener, ObservedWork {
     }
 
     @Override
+    public SqlDialect dialect() {
+        return SqlDialect.POSTGRESQL;
+    }
+
+    @Override
     public @Nullable String standardEndFor(String firstWord) {
         return PostgresCommitRules.SYNONYMS.get(firstWord);
     }
@@ -105,7 +78,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     @Override
     public void starting(SqlText text) throws SQLException {
         noteRevival();
-        Hints hints = HINTS.get(text.sql());
+        StatementHints hints = StatementHints.of(text);
         if (hints.resetsAll() && session.state() == TransactionState.OPEN) {
             afterReset = session.statementToRestoreTriggerNotes();
         }
@@ -122,15 +95,6 @@ final class PostgresWork implements WorkListener, ObservedWork {
             xid = session.xid();
             opened = true;
         }
-    }
-
-    private static boolean hasAny(String text, List<String> parts) {
-        for (String part : parts) {
-            if (text.contains(part)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

@@ -145,6 +145,18 @@ class CatalogChecksIT extends StatementRisksFixture {
         assertEachIsRefused("call logs()");
     }
 
+    /** The server's catalog lists the literal as {@code 'can't'}. */
+    @Test
+    void aQuoteInALiteralDoesNotHideTheRestOfATriggerOrRoutine() throws Exception {
+        administer(HISTORY);
+        String body = "begin set @why = 'can''t'; update history set note = 1; set @why = 'it''s done'; end";
+        administer("create trigger logs after insert on item for each row " + body);
+        start(RiskPolicy.REFUSE);
+        execute("create procedure logs(in kind set('a', 'b')) comment 'begin' " + body);
+
+        assertEachIsRefused(WRITE, "call logs('a')");
+    }
+
     @Test
     void eachStatementOfATextIsChecked() throws Exception {
         administer(HISTORY);

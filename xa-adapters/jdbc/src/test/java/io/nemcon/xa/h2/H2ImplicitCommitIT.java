@@ -55,9 +55,9 @@ class H2ImplicitCommitIT extends TestBank {
             "SELECT NEXT VALUE FOR s",
             "EXECUTE IMMEDIATE 'SET MODE REGULAR'",
             "EXECUTE IMMEDIATE 'COMMIT'",
-            "SELECT '\\'; COMMIT",
-            "SELECT '\\'; SET MODE REGULAR",
-            "SELECT '\\'; ROLLBACK",
+            LOOKS_LIKE_BLOCK + "COMMIT",
+            LOOKS_LIKE_BLOCK + "SET MODE REGULAR",
+            LOOKS_LIKE_BLOCK + "ROLLBACK",
             "// a comment\nCOMMIT",
             "--x\rCOMMIT",
             "/* /* */ */ COMMIT");

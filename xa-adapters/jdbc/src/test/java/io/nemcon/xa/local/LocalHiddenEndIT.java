@@ -310,20 +310,16 @@ public class LocalHiddenEndIT {
                     "SET @@session.`autocommit`:=ON",
                     "# a comment\nbegin",
                     "# a comment\nCOMMIT",
+                    "set @one = 'one', autocommit = 1",
+                    "/* /* */ commit",
+                    "select '\\\\'; commit",
+                    "select 1 --1; commit",
                     "create table other (id int)");
         }
 
         @Override
         List<String> hidden() {
-            return List.of(
-                    "call commits()",
-                    "call starts()",
-                    "call stops()",
-                    "prepare s from 'commit'; execute s",
-                    "set @one = 'one', autocommit = 1",
-                    "/* /* */ commit",
-                    "select '\\\\'; commit",
-                    "select 1 --1; commit");
+            return List.of("call commits()", "call starts()", "call stops()", "prepare s from 'commit'; execute s");
         }
 
         @Override
@@ -418,12 +414,12 @@ public class LocalHiddenEndIT {
 
         @Override
         List<String> refused() {
-            return List.of("select 1; commit", "end", "abort;", "select 1; END");
+            return List.of("select 1; commit", "end", "abort;", "select 1; END", "select '\\'; commit");
         }
 
         @Override
         List<String> hidden() {
-            return List.of("select '\\'; commit");
+            return List.of(LOOKS_LIKE_BLOCK + "commit");
         }
 
         @Override
@@ -454,7 +450,8 @@ public class LocalHiddenEndIT {
 
         @Override
         List<String> hidden() {
-            return List.of("call commits()", "select commits()", "execute immediate 'commit'", "select '\\'; commit");
+            return List.of(
+                    "call commits()", "select commits()", "execute immediate 'commit'", LOOKS_LIKE_BLOCK + "commit");
         }
 
         @Override

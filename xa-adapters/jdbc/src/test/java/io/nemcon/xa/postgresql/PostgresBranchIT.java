@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import static io.nemcon.xa.testkit.TestBank.LOOKS_LIKE_BLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -189,9 +190,7 @@ class PostgresBranchIT extends PostgresTest {
     void commitStatementMissedBySqlScannerIsDetectedAndVotesNo() throws SQLException {
         NemconDataSource orders = open("orders");
         var transaction = withdrawTen(orders);
-        assertThatThrownBy(() ->
-                        // In other SQL dialects the backslash would escape the quote.
-                        execute(orders, "select '\\'; commit"))
+        assertThatThrownBy(() -> execute(orders, LOOKS_LIKE_BLOCK + "commit"))
                 .hasMessageContaining("committed what was done before it");
         Branch branch = endWorkAndGetBranch(transaction);
 

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import static io.nemcon.xa.testkit.TestBank.LOOKS_LIKE_BLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,15 +30,15 @@ class PostgresHiddenCommitIT extends PostgresTest {
             "/* /* */ */ COMMIT",
             "select 1 as a$b$; commit; select 2 as c$b$",
             "select $a_b$;$a_b$; commit",
-            "select '\\'; commit", // In other SQL dialects the backslash would escape the quote.
-            "select '\\'; commit; select 1 as \"'\"",
-            "select '\\'; commit; select 1 / 0",
-            "select '\\'; commit; begin",
-            "select '\\'; commit; start transaction; select 1",
-            "select '\\'; commit and chain",
-            "select '\\'; commit; begin; update account set balance = 7 where id = 2",
-            "select '\\'; commit; begin; select 1 / 0",
-            "select '\\'; end; begin",
+            LOOKS_LIKE_BLOCK + "commit",
+            LOOKS_LIKE_BLOCK + "commit; select 1 as \"'\"",
+            LOOKS_LIKE_BLOCK + "commit; select 1 / 0",
+            LOOKS_LIKE_BLOCK + "commit; begin",
+            LOOKS_LIKE_BLOCK + "commit; start transaction; select 1",
+            LOOKS_LIKE_BLOCK + "commit and chain",
+            LOOKS_LIKE_BLOCK + "commit; begin; update account set balance = 7 where id = 2",
+            LOOKS_LIKE_BLOCK + "commit; begin; select 1 / 0",
+            LOOKS_LIKE_BLOCK + "end; begin",
             "select 1 as \"begin not\"; commit",
             "create table x (t text default 'begin'); commit",
             "create function f() returns int language sql begin atomic select 1; end; commit");
@@ -72,7 +73,7 @@ class PostgresHiddenCommitIT extends PostgresTest {
         NemconDataSource orders = open("orders");
         Transaction transaction = withdrawTen(orders);
 
-        assertThatThrownBy(() -> execute(orders, "select '\\'; rollback; begin"))
+        assertThatThrownBy(() -> execute(orders, LOOKS_LIKE_BLOCK + "rollback; begin"))
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining("rolled back what was done before it");
 

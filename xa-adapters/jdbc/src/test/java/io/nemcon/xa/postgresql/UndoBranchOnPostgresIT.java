@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import static io.nemcon.xa.testkit.TestBank.LOOKS_LIKE_BLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,10 +76,10 @@ class UndoBranchOnPostgresIT extends PostgresUndoTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "select '\\'; commit",
-                "select '\\'; commit; begin",
-                "select '\\'; commit; begin; update account set balance = 7 where id = 2",
-                "select '\\'; commit and chain"
+                LOOKS_LIKE_BLOCK + "commit",
+                LOOKS_LIKE_BLOCK + "commit; begin",
+                LOOKS_LIKE_BLOCK + "commit; begin; update account set balance = 7 where id = 2",
+                LOOKS_LIKE_BLOCK + "commit and chain"
             })
     void commitHiddenInSqlIsRejectedOrReportedAsPartialCommit(String sql) throws SQLException {
         installUndo();

@@ -17,6 +17,9 @@ import java.util.List;
 /** Data sources on a database with two accounts of 100 each, and transactions that the test drives. */
 public abstract class TestBank {
 
+    /** A query with the words that open a block, so that Nemcon does not see the statements behind it. */
+    public static final String LOOKS_LIKE_BLOCK = "select begin atomic from (select 1 as begin) t; ";
+
     protected static final String WITHDRAW_TEN = "update account set balance = balance - 10 where id = 1";
 
     protected static final List<String> ACCOUNT_SETUP_STATEMENTS = List.of(

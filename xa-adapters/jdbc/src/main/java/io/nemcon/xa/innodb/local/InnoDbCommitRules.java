@@ -8,6 +8,8 @@ import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,7 +24,7 @@ public final class InnoDbCommitRules extends CommitRules {
     private final boolean timeoutsRollBack;
 
     public InnoDbCommitRules(Connection connection) throws SQLException {
-        super(true, Savepoints.RELEASE);
+        super(SqlDialect.MYSQL, true, Savepoints.RELEASE);
         this.timeoutsRollBack = !"OFF".equals(show(connection, "VARIABLES LIKE 'innodb_rollback_on_timeout'"));
     }
 
@@ -32,13 +34,13 @@ public final class InnoDbCommitRules extends CommitRules {
     }
 
     @Override
-    protected String endingCommand(String firstWord, String sql) {
-        return InnoDbStatements.endingCommand(firstWord, sql);
+    protected String endingCommand(SqlText statement) {
+        return InnoDbStatements.endingCommand(statement);
     }
 
     @Override
-    protected boolean isSuspect(String sql) {
-        return !InnoDbStatements.cannotEnd(sql);
+    protected boolean isSuspect(SqlText text) {
+        return !InnoDbStatements.cannotEnd(text);
     }
 
     @Override

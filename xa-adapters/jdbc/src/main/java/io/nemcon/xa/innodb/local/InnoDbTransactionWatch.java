@@ -1,9 +1,9 @@
 package io.nemcon.xa.innodb.local;
 
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.innodb.connection.DriverSession;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.text.SqlText;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,14 +1,16 @@
 package io.nemcon.xa.innodb.risk;
 
 import io.nemcon.xa.innodb.connection.Queries;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -24,28 +26,34 @@ record Catalog(Connection connection, boolean caseless) {
 
     private static final String LIMIT = " LIMIT " + (OBJECTS_MAX + 1);
 
-    private static final String ENGINES = "SELECT TABLE_NAME, ENGINE, '' FROM information_schema.TABLES WHERE"
+    private static final String ENGINES = "SELECT TABLE_NAME, ENGINE FROM information_schema.TABLES WHERE"
             + " TABLE_SCHEMA = ? AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') AND LEFT(TABLE_NAME, 7) <> 'nemcon_'"
             + " AND ENGINE IN (SELECT ENGINE FROM information_schema.ENGINES WHERE TRANSACTIONS = 'NO')";
 
-    private static final String TABLES =
-            "SELECT TABLE_NAME, '', '' FROM information_schema.TABLES WHERE TABLE_SCHEMA = ?";
+    private static final String TABLES = "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = ?";
 
-    private static final String TRIGGERS = "SELECT EVENT_OBJECT_TABLE, ACTION_STATEMENT, EVENT_MANIPULATION FROM"
-            + " information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND LEFT(TRIGGER_NAME, 7) <> 'nemcon_'";
+    private static final String TRIGGERS =
+            "SELECT " + StoredCode.OF_TRIGGER + ", EVENT_OBJECT_TABLE, EVENT_MANIPULATION"
+                    + " FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND LEFT(TRIGGER_NAME, 7) <> 'nemcon_'";
 
-    private static final String ROUTINES = "SELECT ROUTINE_NAME, ROUTINE_DEFINITION, IF(ROUTINE_TYPE = 'FUNCTION',"
-            + " 'FUNCTION', 'CALL') FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?"
+    private static final String ROUTINES = "SELECT " + StoredCode.OF_ROUTINE + ", ROUTINE_NAME, IF(ROUTINE_TYPE ="
+            + " 'FUNCTION', 'FUNCTION', 'CALL') FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?"
             + " AND LEFT(ROUTINE_NAME, 7) <> 'nemcon_'";
 
-    private static final String VIEWS = "SELECT TABLE_NAME, VIEW_DEFINITION, '' FROM information_schema.VIEWS"
+    private static final String VIEWS = "SELECT TABLE_NAME, IFNULL(VIEW_DEFINITION, '') FROM information_schema.VIEWS"
             + " WHERE TABLE_SCHEMA = ? AND IS_UPDATABLE = 'YES'";
 
     /**
      * @param name for a trigger, that of its table
-     * @param text empty if the user may not read it
+     * @param body empty if the user may not read it
      */
-    record Definition(String name, String text, String event) {}
+    record Definition(String name, Tokens body, String event) {}
+
+    private record Listed(StoredCode code, String name, String event) {}
+
+    private interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
 
     static Catalog of(Connection connection) throws SQLException {
         return new Catalog(connection, !"0".equals(Queries.text(connection, "SELECT @@lower_case_table_names")));
@@ -55,12 +63,13 @@ record Catalog(Connection connection, boolean caseless) {
     NavigableMap<String, String> engines(String database) throws SQLException {
         NavigableMap<String, String> engines =
                 caseless ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new TreeMap<>();
-        definitions(ENGINES, database).forEach(table -> engines.put(table.name(), table.text()));
+        query(ENGINES, database, row -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(table -> engines.put(table.getKey(), table.getValue()));
         return engines;
     }
 
     List<String> tablesAndViews(String database) throws SQLException {
-        return definitions(TABLES, database).stream().map(Definition::name).toList();
+        return query(TABLES, database, row -> row.getString(1));
     }
 
     List<Definition> triggers(String database) throws SQLException {
@@ -72,7 +81,10 @@ record Catalog(Connection connection, boolean caseless) {
     }
 
     List<Definition> updatableViews(String database) throws SQLException {
-        return definitions(VIEWS + LIMIT, database);
+        return query(
+                VIEWS + LIMIT,
+                database,
+                row -> new Definition(row.getString(1), Tokens.of(row.getString(2), SqlDialect.MYSQL), ""));
     }
 
     Grants grants() throws SQLException {
@@ -81,12 +93,20 @@ record Catalog(Connection connection, boolean caseless) {
 
     private List<Definition> definitions(String sql, String database) throws SQLException {
         List<Definition> found = new ArrayList<>();
+        for (Listed one :
+                query(sql, database, row -> new Listed(StoredCode.of(row), row.getString(6), row.getString(7)))) {
+            found.add(new Definition(one.name(), one.code().body(connection), one.event()));
+        }
+        return found;
+    }
+
+    private <T> List<T> query(String sql, String database, RowReader<T> reader) throws SQLException {
+        List<T> found = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setString(1, database);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    found.add(new Definition(
-                            rows.getString(1), Objects.requireNonNullElse(rows.getString(2), ""), rows.getString(3)));
+                    found.add(reader.read(rows));
                 }
             }
         }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * The triggers, routines and views of one database that write to tables without transactions or beyond the undo log, or
@@ -37,15 +36,6 @@ final class IndirectWrites {
             "its routines need GRANT SHOW_ROUTINE ON *.* in MySQL, or GRANT SELECT ON mysql.proc in MariaDB";
 
     private static final List<Event> OF_TABLES = List.of(Event.INSERT, Event.UPDATE, Event.DELETE);
-
-    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|`[^`]*+`");
-
-    private static final Pattern COMMITS = Pattern.compile(
-            "(?:^|;|\\b(?:begin|atomic|then|else|do|loop|repeat)\\s)\\s*+(?:commit(?:\\s++work)?\\s*+(?:;|$|and\\b)"
-                    + "|start\\s++transaction\\b|truncate\\s++(?![(=,])|(?:analyze|optimize|repair)\\s++table\\b"
-                    + "|(?:create|alter|drop|rename)\\s++(?:or\\s++replace\\s++)?(?:(?:unique|fulltext|spatial)\\s++)?"
-                    + "(?:table|index|view|sequence|trigger|event|database|schema|user)\\b)",
-            Pattern.CASE_INSENSITIVE);
 
     /** @param column empty unless this stands for the writes that assign this column */
     private record Use(Event event, String database, String name, String column) {}
@@ -208,25 +198,25 @@ final class IndirectWrites {
             // MariaDB lists the events of a trigger that has several.
             OF_TABLES.stream()
                     .filter(event -> trigger.event().contains(event.name()))
-                    .forEach(event -> addBody(use(event, in, trigger.name(), ""), trigger.text()));
+                    .forEach(event -> addBody(use(event, in, trigger.name(), ""), Effects.of(trigger.body())));
         }
     }
 
     private void readRoutines(Catalog catalog, String in) throws SQLException {
         for (Definition routine : limited(catalog.routines(in))) {
             Use call = use(Event.valueOf(routine.event()), in, routine.name(), "");
-            String code = Write.codeOf(routine.text());
+            Effects effects = Effects.of(routine.body());
             routines.add(call);
-            if (routine.text().isEmpty()) {
+            if (routine.body().size() == 0) {
                 onHiddenRoutine(call);
-            } else if (Write.hasDynamicSql(code)) {
+            } else if (effects.hasDynamicSql()) {
                 opaque.add(call);
                 unread.add("the routine " + routine.name() + " has dynamic SQL");
             }
-            if (COMMITS.matcher(QUOTED.matcher(code).replaceAll("x")).find()) {
+            if (effects.commits()) {
                 committing.add(call);
             }
-            addBody(call, routine.text());
+            addBody(call, effects);
         }
     }
 
@@ -235,13 +225,13 @@ final class IndirectWrites {
         unread.add(HIDDEN_ROUTINES);
     }
 
-    private void addBody(Use owner, String body) {
-        for (Write write : Write.allIn(body)) {
+    private void addBody(Use owner, Effects body) {
+        for (Write write : body.writes()) {
             if (!write.target().name().startsWith("nemcon_")) {
                 usesOf(write, databaseOf(write.target(), owner.database())).forEach(use -> addCause(use, owner));
             }
         }
-        for (Target table : Write.possiblyUpdatedIn(body)) {
+        for (Target table : body.possiblyUpdated()) {
             possibleUpdates.add(use(Event.UPDATE, databaseOf(table, owner.database()), table.name(), ""));
         }
     }
@@ -249,11 +239,11 @@ final class IndirectWrites {
     /** A write through a join changes the table of the columns that it assigns. */
     private void readViews(Catalog catalog, String in) throws SQLException {
         for (Definition view : limited(catalog.updatableViews(in))) {
-            if (view.text().isEmpty()) {
+            if (view.body().size() == 0) {
                 unread.add("its views need GRANT SELECT, SHOW VIEW ON `" + in + "`.*");
                 OF_TABLES.forEach(event -> opaque.add(use(event, in, view.name(), "")));
             }
-            ViewText text = new ViewText(Write.codeOf(view.text()));
+            ViewText text = new ViewText(view.body());
             text.onlyTable().ifPresent(table -> addView(in, view.name(), "", table, ""));
             text.columns().forEach((name, column) -> {
                 addView(in, view.name(), name, column.table(), "");

@@ -4,15 +4,16 @@ import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.handle.CatalogChecks;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.StatementRisks;
-import io.nemcon.xa.handle.TextCache;
 import io.nemcon.xa.innodb.connection.DriverSession;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.risk.WriteTargets.Target;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
+import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,8 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,28 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class InnoDbCatalogChecks implements CatalogChecks {
 
     private static final int INCOMPLETE_ROLLBACK = 1196;
-
-    /** The statement with which Spring's MySQLMaxValueIncrementer draws ids, for which a rollback does not matter. */
-    private static final Pattern DRAWS_IDS = Pattern.compile(
-            "update\\s++\\S++\\s++set\\s++(\\S++)\\s*+=\\s*+last_insert_id\\(\\1\\s*+\\+\\s*+\\d++\\)(?:\\s++limit\\s++1)?",
-            Pattern.CASE_INSENSITIVE);
-
-    /** Dynamic SQL whose text is in a user variable. */
-    private static final Pattern TEXT_IN_VARIABLE = Pattern.compile(
-            "\\s*+(?:prepare\\s++[\\w$`]++\\s++from|execute\\s++immediate)\\s*+(@[\\w$.]++)\\s*+(?:using\\b[^;]*+)?;?\\s*+",
-            Pattern.CASE_INSENSITIVE);
-
-    /** The definition of a routine may contain such a statement too. */
-    private static final Pattern ONLY_TEMPORARY =
-            Pattern.compile("\\s*+(?:create|drop)\\s++(?:or\\s++replace\\s++)?temporary\\b", Pattern.CASE_INSENSITIVE);
-
-    /** A function of another database. */
-    private static final Pattern QUALIFIED_CALL = Pattern.compile("\\.`?[A-Za-z_][\\w$]*+`?\\s*+\\(");
-
-    private static final TextCache<Boolean> NAMES_OTHER_DATABASE =
-            new TextCache<>(sql -> QUALIFIED_CALL.matcher(sql).find()
-                    || WrittenTables.of(sql).stream()
-                            .anyMatch(target -> !target.database().isEmpty()));
 
     private static final Set<String> PLAIN_CHANGES = Set.of("insert", "update", "delete", "replace");
 
@@ -85,8 +62,9 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
     }
 
     @Override
-    public void schemaChanged(String sql) {
-        if (!ONLY_TEMPORARY.matcher(sql).lookingAt()) {
+    public void schemaChanged(SqlText definition) {
+        Tokens tokens = definition.tokens();
+        if (!tokens.is(tokens.skip(definition.start() + 1, "or", "replace"), "temporary")) {
             objects.invalidate();
         }
     }
@@ -129,13 +107,13 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         @Override
-        public void beforeChange(String sql) throws SQLException {
+        public void beforeChange(SqlText text) throws SQLException {
             boolean needsAtomicity = needsAtomicity();
             if (!needsAtomicity && otherDatabases == null) {
                 return;
             }
-            boolean dynamic = !isPlainChange(sql) && Write.runsText(sql);
-            String code = dynamic ? codeOfDynamicSql(sql) : sql;
+            boolean dynamic = !isPlainChange(text) && Effects.of(text).runsText();
+            SqlText code = dynamic ? codeOfDynamicSql(text) : text;
             if (otherDatabases != null) {
                 checkOtherDatabases(otherDatabases, code, dynamic);
             }
@@ -144,26 +122,28 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        /** Reading a variable takes no snapshot. */
-        private String codeOfDynamicSql(String sql) throws SQLException {
-            Matcher variable = TEXT_IN_VARIABLE.matcher(sql);
-            String text = variable.matches() ? Queries.text(own, "SELECT " + variable.group(1)) : null;
-            return Write.codeOf(text == null ? sql : text);
+        /** Returns the text in the user variable that the statement runs, if it does. Reading one takes no snapshot. */
+        private SqlText codeOfDynamicSql(SqlText text) throws SQLException {
+            Tokens tokens = text.tokens();
+            int variable = Effects.textOfDynamicSql(tokens, text.start());
+            boolean isVariable =
+                    !text.isSeveral() && tokens.word(variable).startsWith("@") && Effects.isWholeText(tokens, variable);
+            String sql = isVariable ? Queries.text(own, "SELECT " + tokens.text(variable)) : null;
+            return sql == null ? text : SqlDialect.MYSQL.read(sql, own);
         }
 
-        private void checkOtherDatabases(OtherDatabaseWrites writes, String sql, boolean dynamic) throws SQLException {
+        private void checkOtherDatabases(OtherDatabaseWrites writes, SqlText text, boolean dynamic)
+                throws SQLException {
             String current = currentDatabase();
-            if (dynamic ? Write.hasDynamicSql(sql) : executesUnseenText(sql)) {
+            if (dynamic ? Effects.of(text).hasDynamicSql() : executesUnseenText(text)) {
                 writes.onUnknownCode(
                         risks.resource(),
                         "a transaction runs dynamic SQL whose text is an expression, or was prepared before it began");
             }
-            if (!current.isEmpty()
-                    && objects.of(current).indirect().staysInUndoLog()
-                    && !NAMES_OTHER_DATABASE.get(sql)) {
+            if (!current.isEmpty() && objects.of(current).indirect().staysInUndoLog() && !namesDatabase(text)) {
                 return;
             }
-            for (Write write : Write.allIn(sql)) {
+            for (Write write : Effects.of(text).writes()) {
                 String database = databaseOf(write.target(), current);
                 if (!database.isEmpty()) {
                     writes.check(database, write, dynamic);
@@ -171,8 +151,8 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        private boolean executesUnseenText(String sql) {
-            return !hasSeenPrepare && SqlText.firstWord(sql, 0).equals("execute");
+        private boolean executesUnseenText(SqlText text) {
+            return !hasSeenPrepare && text.firstWord().equals("execute");
         }
 
         @Override
@@ -181,69 +161,86 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         /** Looks for what the server's own rollback would not undo. */
-        private void checkRollback(String sql) throws SQLException {
+        private void checkRollback(SqlText text) throws SQLException {
             searched = true;
             String current = currentDatabase();
-            boolean plain = isPlainChange(sql);
+            boolean plain = isPlainChange(text);
             if (proceduresCommit && !plain) {
-                checkCalls(sql, current);
+                checkCalls(text, current);
             }
-            if (isHarmless(sql, current)) {
+            if (isHarmless(text, current)) {
                 return;
             }
-            if (DRAWS_IDS.matcher(sql).matches()) {
+            if (drawsIds(text.tokens())) {
                 found = true;
                 return;
             }
-            for (Target table : plain ? WrittenTables.of(sql) : tablesOfEachStatement(sql)) {
+            for (Target table : writtenTables(text)) {
                 String database = databaseOf(table, current);
                 if (!database.isEmpty()) {
                     checkTable(database, table.name());
                 }
             }
-            checkIndirect(sql, current);
+            checkIndirect(text, current);
             if (!plain) {
-                listDynamicSql(sql, current);
+                listDynamicSql(text, current);
             }
-            if (!plain || SqlText.firstWord(sql, 0).equals("update")) {
-                listPossibleUpdates(sql, current);
+            if (!plain || text.firstWord().equals("update")) {
+                listPossibleUpdates(text, current);
             }
         }
 
-        private static List<Target> tablesOfEachStatement(String sql) {
-            return Write.allIn(sql).stream()
+        /** Whether Spring's MySQLMaxValueIncrementer draws ids with this statement, for which a rollback does not matter. */
+        private static boolean drawsIds(Tokens tokens) {
+            int set = tokens.lastPartOfName(1) + 1;
+            String column = tokens.text(set + 1);
+            return tokens.is(0, "update")
+                    && tokens.are(set, "set", column, "=", "last_insert_id", "(", column, "+")
+                    && tokens.is(set + 8, ")")
+                    && tokens.skip(set + 9, "limit", "1") == tokens.size();
+        }
+
+        private static boolean namesDatabase(SqlText text) {
+            return text.sql().indexOf('.') >= 0 && Effects.of(text).namesDatabase();
+        }
+
+        private static List<Target> writtenTables(SqlText text) {
+            return Effects.of(text).writes().stream()
                     .filter(write -> !write.event().isOfRoutine())
                     .map(Write::target)
+                    .distinct()
                     .toList();
         }
 
         @Override
-        public void beforeQuery(String sql) throws SQLException {
-            String word = SqlText.firstWord(sql, 0);
+        public void beforeQuery(SqlText text) throws SQLException {
+            String word = text.firstWord();
             if (word.equals("use")) {
                 selectionUnknown = true;
             } else if (word.equals("prepare")) { // Its text shows only here, and not when it is executed.
                 hasSeenPrepare = true;
-                beforeChange(sql);
-            } else if (CALLING_FUNCTIONS.contains(word) && sql.indexOf('(') >= 0) {
-                checkFunctions(sql);
+                beforeChange(text);
+            } else if (CALLING_FUNCTIONS.contains(word) && text.tokens().hasAny("(")) {
+                checkFunctions(text);
             }
         }
 
-        private void checkFunctions(String sql) throws SQLException {
+        private void checkFunctions(SqlText text) throws SQLException {
             if (otherDatabases != null) {
-                checkOtherDatabases(otherDatabases, sql, false);
+                checkOtherDatabases(otherDatabases, text, false);
             }
             if (needsAtomicity()) {
                 String current = currentDatabase();
-                if (!isHarmless(sql, current)) {
-                    checkIndirect(sql, current);
+                if (!isHarmless(text, current)) {
+                    checkIndirect(text, current);
                 }
             }
         }
 
-        private void listDynamicSql(String sql, String current) {
-            if (!current.isEmpty() && !objects.of(current).isEmpty() && Write.hasDynamicSql(Write.codeOf(sql))) {
+        private void listDynamicSql(SqlText text, String current) {
+            if (!current.isEmpty()
+                    && !objects.of(current).isEmpty()
+                    && Effects.of(text).hasDynamicSql()) {
                 risks.registry()
                         .notChecked(
                                 RiskKind.NON_TRANSACTIONAL_TABLE,
@@ -253,8 +250,8 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        private void listPossibleUpdates(String sql, String current) {
-            for (Target table : Write.possiblyUpdatedIn(sql)) {
+        private void listPossibleUpdates(SqlText text, String current) {
+            for (Target table : Effects.of(text).possiblyUpdated()) {
                 String database = databaseOf(table, current);
                 RiskyObjects known = database.isEmpty() ? RiskyObjects.NONE : objects.of(database);
                 Set<String> reached =
@@ -270,21 +267,21 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        private boolean isHarmless(String sql, String current) {
-            return sql.indexOf('.') < 0
+        private boolean isHarmless(SqlText text, String current) {
+            return text.sql().indexOf('.') < 0
                     && (current.isEmpty() || objects.of(current).isEmpty());
         }
 
-        private static boolean isPlainChange(String sql) {
-            return PLAIN_CHANGES.contains(SqlText.firstWord(sql, 0)) && !SqlText.hasSeveral(sql);
+        private static boolean isPlainChange(SqlText text) {
+            return PLAIN_CHANGES.contains(text.firstWord()) && !text.isSeveral();
         }
 
         private static String databaseOf(Target target, String current) {
             return target.database().isEmpty() ? current : target.database();
         }
 
-        private void checkCalls(String sql, String current) throws SQLException {
-            for (Write write : Write.allIn(sql)) {
+        private void checkCalls(SqlText text, String current) throws SQLException {
+            for (Write write : Effects.of(text).writes()) {
                 String database = databaseOf(write.target(), current);
                 if (write.event() == Write.Event.CALL && !database.isEmpty()) {
                     checkCall(database, write.target().name());
@@ -320,11 +317,11 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
             }
         }
 
-        private void checkIndirect(String sql, String current) throws SQLException {
-            if ((current.isEmpty() || objects.of(current).indirect().isEmpty()) && !NAMES_OTHER_DATABASE.get(sql)) {
+        private void checkIndirect(SqlText text, String current) throws SQLException {
+            if ((current.isEmpty() || objects.of(current).indirect().isEmpty()) && !namesDatabase(text)) {
                 return;
             }
-            for (Write write : Write.allIn(sql)) {
+            for (Write write : Effects.of(text).writes()) {
                 String database = databaseOf(write.target(), current);
                 if (!database.isEmpty()) {
                     checkIndirect(database, write);
@@ -373,8 +370,8 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         @Override
-        public void schemaChanged(String sql) {
-            InnoDbCatalogChecks.this.schemaChanged(sql);
+        public void schemaChanged(SqlText text) {
+            InnoDbCatalogChecks.this.schemaChanged(text);
         }
 
         /** The undo log's own routines roll back, and their warnings say nothing about the application's tables. */

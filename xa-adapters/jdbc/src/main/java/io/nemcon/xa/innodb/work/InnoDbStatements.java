@@ -1,10 +1,10 @@
 package io.nemcon.xa.innodb.work;
 
-import io.nemcon.xa.handle.SqlText;
+import io.nemcon.xa.text.SqlText;
+import io.nemcon.xa.text.Tokens;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Classifies statements of MySQL and MariaDB by what they do to a transaction. Some are known to end it, and some are
@@ -20,106 +20,75 @@ public final class InnoDbStatements {
     private static final Set<String> COMMITTING = Set.of("""
             alter truncate rename lock start grant revoke optimize repair check flush install uninstall""".split("\\s"));
 
-    private static final Pattern TEMPORARY =
-            caseless("\\b(?:create|drop)\\b[^;]*\\btemporary\\b|\\bdrop\\s+prepare\\b");
-    private static final Pattern COMPOUND = caseless("begin\\s+(?!work\\b)[a-z]");
-    private static final Pattern ANALYZE_TABLE = caseless("analyze\\s+(?:(?:local|no_write_to_binlog)\\s+)?tables?\\b");
-
-    private static final Pattern AUTOCOMMIT_ON = caseless(
-            "set\\s+(?:[^'\";]*,\\s*)?(?:(?:session|local)\\s+|@@(?:(?:session|local)\\.)?)?`?autocommit`?\\s*:?=\\s*"
-                    + "(?:1|on|true)\\b");
-
-    private static final Pattern AUTOCOMMIT_OFF = caseless("set\\s+autocommit\\s*=\\s*(?:0|off|false)\\s*");
-
-    /** Words with which SET does more than set a variable, and comments, which the server may execute. */
-    private static final Pattern MORE_THAN_SET = caseless("autocommit|password|statement|role|resource|persist|/\\*");
-
-    /** The start of a comment whose content the server executes. */
-    private static final Pattern VERSIONED = Pattern.compile("/\\*M?!\\d*");
+    /** Parts of the names with which SET does more than set a variable. */
+    private static final List<String> MORE_THAN_SET =
+            List.of("autocommit", "password", "statement", "role", "resource", "persist");
 
     private InnoDbStatements() {}
 
-    /** Returns the command by which this statement is known to end the transaction; empty if there is none. */
-    public static String endingCommand(String firstWord, String sql) {
-        int start = startOf(sql);
-        if (sql.startsWith("/*", start)) {
-            Matcher versioned = VERSIONED.matcher(sql).region(start, sql.length());
-            if (versioned.lookingAt()) {
-                String content = sql.substring(versioned.end());
-                String end = SqlText.endOfTransaction(content, 0);
-                return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);
-            }
-        }
-        // Only this server has such comments, so the caller has not skipped them.
-        if (sql.lastIndexOf('#', start) >= 0) {
-            String content = sql.substring(start);
-            String end = SqlText.endOfTransaction(content, 0);
-            return end != null ? end : committingCommand(SqlText.firstWord(content, 0), content);
-        }
-        return committingCommand(firstWord, sql);
-    }
-
-    private static String committingCommand(String firstWord, String sql) {
-        if (firstWord.equals("set")) {
-            return beginsWith(AUTOCOMMIT_ON, sql) ? "SET AUTOCOMMIT" : "";
+    /** Returns the command by which this statement is known to commit implicitly; empty if there is none. */
+    public static String endingCommand(SqlText statement) {
+        Tokens tokens = statement.tokens();
+        int second = statement.start() + 1;
+        if (statement.beginsWith("set")) {
+            return turnsAutoCommitOn(tokens) ? "SET AUTOCOMMIT" : "";
         }
         boolean commits =
-                switch (firstWord) {
-                    case "create", "drop" -> !TEMPORARY.matcher(sql).find();
-                    case "begin" -> !beginsWith(COMPOUND, sql);
-                    case "analyze" -> beginsWith(ANALYZE_TABLE, sql);
-                    default -> COMMITTING.contains(firstWord);
+                switch (statement.firstWord()) {
+                    case "create", "drop" -> !isAboutTemporaryTable(statement) && !tokens.is(second, "prepare");
+                    case "begin" -> !tokens.isWord(second) || tokens.is(second, "work");
+                    case "analyze" ->
+                        tokens.isAny(tokens.skip(second, "local", "no_write_to_binlog"), "table", "tables");
+                    default -> COMMITTING.contains(statement.firstWord());
                 };
-        return commits ? firstWord.toUpperCase(Locale.ROOT) : "";
+        return commits ? statement.firstWord().toUpperCase(Locale.ROOT) : "";
+    }
+
+    /** Whether this statement, which changes the schema, creates or drops a temporary table. */
+    public static boolean isAboutTemporaryTable(SqlText definition) {
+        Tokens tokens = definition.tokens();
+        return tokens.is(tokens.skip(definition.start() + 1, "or", "replace"), "temporary");
+    }
+
+    private static boolean turnsAutoCommitOn(Tokens tokens) {
+        for (int at = tokens.find(0, "set"); at < tokens.size(); at = tokens.find(at + 1, ",")) {
+            int name = tokens.skip(at + 1, "session", "local", "@@session", "@@local", ".");
+            if ((tokens.is(name, "@@autocommit") || tokens.lowerCaseName(name).equals("autocommit"))
+                    && tokens.isAny(name + 1, "=", ":=")
+                    && tokens.isAny(name + 2, "1", "on", "true")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the text proves that it leaves the transaction open, unless it fails with a deadlock. */
-    public static boolean cannotEnd(String sql) {
-        int start = startOf(sql);
-        if (SqlText.hasSeveral(sql) || start == sql.length() || !Character.isLetter(sql.charAt(start))) {
+    public static boolean cannotEnd(SqlText text) {
+        Tokens tokens = text.tokens();
+        boolean isLabel = tokens.is(text.start() + 1, ":");
+        if (text.isSeveral() || !tokens.isCertain() || isLabel) {
             return false;
         }
-        int end = start;
-        while (end < sql.length() && (Character.isJavaIdentifierPart(sql.charAt(end)) || sql.charAt(end) == ':')) {
-            end++;
-        }
-        String word = sql.substring(start, end).toLowerCase(Locale.ROOT);
-        return switch (word) {
-            case "set" ->
-                AUTOCOMMIT_OFF.matcher(sql).region(start, sql.length()).matches()
-                        || !MORE_THAN_SET.matcher(sql).region(end, sql.length()).find();
-            case "rollback" -> SqlText.endOfTransaction(sql, start) == null;
-            default -> HARMLESS.contains(word);
+        return switch (text.firstWord()) {
+            case "set" -> onlyTurnsAutoCommitOff(text) || onlySetsVariables(tokens);
+            case "rollback" -> text.endingCommand().isEmpty();
+            default -> HARMLESS.contains(text.firstWord());
         };
     }
 
-    private static boolean beginsWith(Pattern words, String sql) {
-        return words.matcher(sql).region(startOf(sql), sql.length()).lookingAt();
+    private static boolean onlyTurnsAutoCommitOff(SqlText text) {
+        Tokens tokens = text.tokens();
+        return text.beginsWith("set", "autocommit", "=")
+                && tokens.isAny(text.start() + 3, "0", "off", "false")
+                && text.start() + 4 == tokens.size();
     }
 
-    /** Skips blanks, brackets and the comments that the server ignores. Its comments do not nest. */
-    private static int startOf(String sql) {
-        int at = 0;
-        while (at < sql.length()) {
-            if (Character.isWhitespace(sql.charAt(at)) || sql.charAt(at) == '(') {
-                at++;
-            } else if (sql.startsWith("-- ", at) || sql.charAt(at) == '#') {
-                at = after(sql, "\n", at);
-            } else if (sql.startsWith("/*", at) && !sql.startsWith("/*!", at) && !sql.startsWith("/*M!", at)) {
-                at = after(sql, "*/", at + 2);
-            } else {
-                break;
+    private static boolean onlySetsVariables(Tokens tokens) {
+        for (int at = 0; at < tokens.size(); at++) {
+            if (MORE_THAN_SET.stream().anyMatch(tokens.lowerCaseName(at)::contains)) {
+                return false;
             }
         }
-        return at;
-    }
-
-    private static int after(String sql, String end, int from) {
-        int at = sql.indexOf(end, from);
-        return at < 0 ? sql.length() : at + end.length();
-    }
-
-    private static Pattern caseless(String regex) {
-        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
+        return true;
     }
 }

@@ -1,17 +1,17 @@
 package io.nemcon.xa.innodb.work;
 
 import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.handle.PlainReads;
-import io.nemcon.xa.handle.SqlText;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.innodb.connection.DriverSession;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.undo.install.NewTables;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
+import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the work on a branch's connection. Thread-safe. */
@@ -23,16 +23,11 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
     /** Statements that are undone as a whole when they fail, and whose error the application gets. */
     private static final Set<String> PLAIN = Set.of("select", "insert", "update", "delete", "replace");
 
-    /**
-     * Clauses that hide that something was undone, in the second group: IGNORE, an error that comes only when the rows
-     * are read, and functions of other databases, which the undo log may not see. The first one is the table of an
-     * INSERT.
-     */
-    private static final Pattern HIDING = Pattern.compile(
-            "(\\binto\\s+[\\w$`.]+\\s*\\()|(\\b(?:returning|ignore)\\b|\\.\\s*[\\w$`]+\\s*\\()",
-            Pattern.CASE_INSENSITIVE);
+    private static final SqlText.Fact<Boolean> HIDES = new SqlText.Fact<>(text -> hides(text.tokens()));
 
-    private static final Pattern DECIDED_ROWS = Pattern.compile("nemcon_settled", Pattern.CASE_INSENSITIVE);
+    /** The name counts anywhere in the text, also in a literal that is run as code. */
+    private static final SqlText.Fact<Boolean> WANTS_DECIDED_ROWS =
+            new SqlText.Fact<>(text -> text.sql().toLowerCase(Locale.ROOT).contains("nemcon_settled"));
 
     /** Records the branch in the undo log before a statement that could commit. */
     public interface IntentRecord {
@@ -110,8 +105,9 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
      * because a branch is ended by its name.
      */
     @Override
-    public void requireAllowed(String firstWord, String sql) throws SQLException {
-        String command = InnoDbStatements.endingCommand(firstWord, sql);
+    public void requireAllowed(SqlText statement) throws SQLException {
+        String firstWord = statement.firstWord();
+        String command = InnoDbStatements.endingCommand(statement);
         if (!command.isEmpty()) {
             throw new SQLException(
                     command
@@ -125,25 +121,25 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
                             + " or UserTransaction.rollback()",
                     "2D000");
         }
-        requireNoNewTable(sql);
+        requireNoNewTable(statement);
         // Also before a savepoint, so that no rollback to it removes the intent record.
-        if (intent != null && (firstWord.equals("savepoint") || !InnoDbStatements.cannotEnd(sql))) {
+        if (intent != null && (firstWord.equals("savepoint") || !InnoDbStatements.cannotEnd(statement))) {
             intentDue = true;
         }
-        if (!PLAIN.contains(firstWord) || hides(sql)) {
+        if (!PLAIN.contains(firstWord) || statement.get(HIDES)) {
             plain = false;
         }
-        if (!sql.isEmpty() && !PlainReads.onlyReads(sql)) {
+        if (!statement.isEmpty() && !statement.isPlainRead()) {
             moreThanReads = true;
             if (uncaptured != null) {
-                uncaptured.note(sql);
+                uncaptured.note(statement);
             }
         }
     }
 
-    private void requireNoNewTable(String sql) throws SQLException {
-        boolean named = newTables.isReachedByWriting(sql);
-        if (newTables.isReachedByCall(sql) || named && !PlainReads.onlyReads(sql)) {
+    private void requireNoNewTable(SqlText statement) throws SQLException {
+        boolean named = newTables.isReachedByWriting(statement.sql());
+        if (newTables.isReachedByCall(statement.sql()) || named && !statement.isPlainRead()) {
             throw newTableRefusal();
         }
         if (named) {
@@ -159,14 +155,22 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
                 "42000");
     }
 
-    private static boolean hides(String sql) {
-        Matcher found = HIDING.matcher(sql);
-        while (found.find()) {
-            if (found.group(2) != null) {
+    /**
+     * Whether a clause hides that something was undone: IGNORE, an error that comes only when the rows are read, or a
+     * function of another database, which the undo log may not see.
+     */
+    private static boolean hides(Tokens tokens) {
+        for (int dot = tokens.find(0, "."); dot < tokens.size(); dot = tokens.find(dot + 1, ".")) {
+            if (tokens.is(dot + 2, "(") && !tokens.is(dot - 2, "into")) {
                 return true;
             }
         }
-        return false;
+        return tokens.hasAny("returning", "ignore") || !tokens.isCertain();
+    }
+
+    @Override
+    public SqlDialect dialect() {
+        return SqlDialect.MYSQL;
     }
 
     @Override
@@ -181,7 +185,7 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
             intent = null;
         }
         if (uncaptured != null && !text.onlyReads()) {
-            uncaptured.starting(text.sql());
+            uncaptured.starting(text);
         }
         if (beforeDecidedRows == null) {
             return;
@@ -189,7 +193,7 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
         if (text.isSeveral()) {
             plain = false; // an error of a later one may come when its result is asked for
         }
-        if (DECIDED_ROWS.matcher(text.sql()).find()) {
+        if (text.get(WANTS_DECIDED_ROWS)) {
             beforeDecidedRows.run();
         }
     }

@@ -3,6 +3,7 @@ package io.nemcon.xa.innodb.work;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.risk.WriteTargets;
+import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -43,14 +44,14 @@ public final class UncapturedWrites {
     }
 
     /** Notes a statement that may be more than a read, when it is prepared or given. Sends nothing. */
-    void note(String sql) throws SQLException {
+    void note(SqlText text) throws SQLException {
         if (own.isEmpty()) {
             return;
         }
-        if (sql.stripLeading().regionMatches(true, 0, "use", 0, 3)) {
-            WriteTargets.selectedBy(sql).ifPresent(database -> selected = database);
+        if (text.beginsWith("use")) {
+            selected = text.tokens().name(text.start() + 1);
         }
-        for (WriteTargets.Target target : WriteTargets.of(sql, current())) {
+        for (WriteTargets.Target target : WriteTargets.of(text.tokens(), current())) {
             if (!target.database().equalsIgnoreCase(own)) {
                 otherDatabase = target.database();
             } else if (!checked.contains(target.name())) {
@@ -60,9 +61,9 @@ public final class UncapturedWrites {
     }
 
     /** Notes a statement again when it runs, if the connection has moved to another database. */
-    void starting(String sql) throws SQLException {
+    void starting(SqlText text) throws SQLException {
         if (!current().equalsIgnoreCase(own)) {
-            note(sql);
+            note(text);
         }
     }
 

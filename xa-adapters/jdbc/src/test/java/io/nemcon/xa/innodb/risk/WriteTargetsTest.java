@@ -2,11 +2,18 @@ package io.nemcon.xa.innodb.risk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.Tokens;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WriteTargetsTest {
+
+    private static Tokens tokens(String sql) {
+        return Tokens.of(sql, SqlDialect.MYSQL);
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -26,7 +33,7 @@ class WriteTargetsTest {
                 "begin not atomic update item set price = 1; insert into audit.entry values (1); end"
             })
     void aWriteToAnotherDatabaseIsFound(String sql) {
-        assertThat(WriteTargets.otherThan("shop", sql)).contains("audit");
+        assertThat(WriteTargets.otherThan("shop", List.of(tokens(sql)))).contains("audit");
     }
 
     @ParameterizedTest
@@ -43,19 +50,18 @@ class WriteTargetsTest {
                 "select e.id, e.update from audit.entry e, shop.item for update"
             })
     void readsOfAnotherDatabaseAndQualifiedColumnsAreNotCrossDatabaseWrites(String sql) {
-        assertThat(WriteTargets.otherThan("shop", sql)).isEmpty();
+        assertThat(WriteTargets.otherThan("shop", List.of(tokens(sql)))).isEmpty();
     }
 
     @Test
     void unqualifiedTableNameResolvesToCurrentDatabase() {
-        assertThat(WriteTargets.selectedBy("USE `audit`")).contains("audit");
-        assertThat(WriteTargets.of("update entry, shop.item set price = 1", "audit"))
+        assertThat(WriteTargets.of(tokens("update entry, shop.item set price = 1"), "audit"))
                 .containsExactly(new WriteTargets.Target("audit", "entry"), new WriteTargets.Target("shop", "item"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"insert into history values (1)", "update history set id = 2", "delete from history"})
     void tableNamedLikeDeleteModifierIsRecognizedAsWriteTarget(String sql) {
-        assertThat(WriteTargets.of(sql, "shop")).containsExactly(new WriteTargets.Target("shop", "history"));
+        assertThat(WriteTargets.of(tokens(sql), "shop")).containsExactly(new WriteTargets.Target("shop", "history"));
     }
 }

@@ -1,6 +1,7 @@
 package io.nemcon.xa.innodb.undo.install;
 
 import io.nemcon.xa.innodb.connection.ServerKind;
+import io.nemcon.xa.innodb.risk.StoredCode;
 import io.nemcon.xa.innodb.undo.dialect.Dialect;
 import io.nemcon.xa.innodb.undo.dialect.MariaDbDialect;
 import io.nemcon.xa.innodb.undo.dialect.MySqlDialect;
@@ -10,6 +11,7 @@ import io.nemcon.xa.innodb.undo.model.Names;
 import io.nemcon.xa.innodb.undo.model.Reference;
 import io.nemcon.xa.innodb.undo.model.UniqueKey;
 import io.nemcon.xa.innodb.undo.model.WatchedTable;
+import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -38,7 +40,7 @@ final class Catalog {
     /** The names of tables, views and routines; read when the first trigger of the application is. */
     private @Nullable List<String> objects;
 
-    private @Nullable Map<String, String> routines;
+    private @Nullable Map<String, List<Tokens>> routines;
     /** All foreign keys; read once, because the server opens every table to find those that refer to one. */
     private @Nullable List<Reference> references;
 
@@ -284,13 +286,20 @@ final class Catalog {
     }
 
     private List<AppTrigger> triggers(String table) throws SQLException {
-        return query(
-                "SELECT TRIGGER_NAME, ACTION_TIMING, EVENT_MANIPULATION, ACTION_STATEMENT FROM information_schema.TRIGGERS"
+        record Listed(StoredCode code, String timing, String event) {}
+        List<AppTrigger> triggers = new ArrayList<>();
+        for (Listed one : query(
+                "SELECT " + StoredCode.OF_TRIGGER
+                        + ", ACTION_TIMING, EVENT_MANIPULATION FROM information_schema.TRIGGERS"
                         + " WHERE TRIGGER_SCHEMA = DATABASE() AND EVENT_OBJECT_TABLE = ? AND TRIGGER_NAME NOT LIKE"
                         + " 'nemcon\\\\_%' ORDER BY ACTION_ORDER",
-                row -> AppTrigger.of(
-                        row.getString(1), row.getString(2), row.getString(3), row.getString(4), objects(), routines()),
-                table);
+                row -> new Listed(StoredCode.of(row), row.getString(6), row.getString(7)),
+                table)) {
+            StoredCode code = one.code();
+            AppTrigger.Database database = new AppTrigger.Database(code.database(), objects(), routines());
+            triggers.add(AppTrigger.of(code.name(), one.timing(), one.event(), code.body(connection), database));
+        }
+        return triggers;
     }
 
     private List<String> objects() throws SQLException {
@@ -303,14 +312,16 @@ final class Catalog {
         return objects;
     }
 
-    /** Returns the definitions of the application's routines, by name. Those that this user may not read are empty. */
-    Map<String, String> routines() throws SQLException {
+    /** Returns the bodies of the application's routines, by name. Those that this user may not read are empty. */
+    Map<String, List<Tokens>> routines() throws SQLException {
         if (routines == null) {
-            Map<String, String> read = new TreeMap<>();
-            query(
-                    "SELECT ROUTINE_NAME, IFNULL(ROUTINE_DEFINITION, '') FROM information_schema.ROUTINES"
+            Map<String, List<Tokens>> read = new TreeMap<>();
+            for (StoredCode code : query(
+                    "SELECT " + StoredCode.OF_ROUTINE + " FROM information_schema.ROUTINES"
                             + " WHERE ROUTINE_SCHEMA = DATABASE() AND ROUTINE_NAME NOT LIKE 'nemcon\\\\_%'",
-                    row -> read.merge(row.getString(1), row.getString(2), (one, other) -> one + ";\n" + other));
+                    StoredCode::of)) {
+                read.computeIfAbsent(code.name(), any -> new ArrayList<>()).add(code.body(connection));
+            }
             routines = read;
         }
         return routines;

@@ -2,6 +2,7 @@ package io.nemcon.xa.innodb.undo.install;
 
 import io.nemcon.xa.innodb.risk.WriteTargets;
 import io.nemcon.xa.innodb.undo.model.WatchedTable;
+import io.nemcon.xa.text.Tokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,9 @@ final class Notes {
     }
 
     /** Names the routines that write to other databases. A branch that calls one does not show that in its SQL. */
-    static List<String> ofRoutines(String database, Map<String, String> routines) {
+    static List<String> ofRoutines(String database, Map<String, List<Tokens>> routines) {
         List<String> notes = new ArrayList<>();
-        routines.forEach((name, definition) -> WriteTargets.otherThan(database, definition)
+        routines.forEach((name, bodies) -> WriteTargets.otherThan(database, bodies)
                 .ifPresent(other -> notes.add("the routine " + name + " writes to the database " + other
                         + ", which this undo log does not cover: do not call it in a transaction over several"
                         + " databases")));

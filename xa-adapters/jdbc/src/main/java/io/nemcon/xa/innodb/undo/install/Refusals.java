@@ -1,6 +1,5 @@
 package io.nemcon.xa.innodb.undo.install;
 
-import io.nemcon.xa.innodb.risk.WriteTargets;
 import io.nemcon.xa.innodb.undo.model.AppTrigger;
 import io.nemcon.xa.innodb.undo.model.Reference;
 import io.nemcon.xa.innodb.undo.model.UniqueKey;
@@ -95,12 +94,14 @@ final class Refusals {
         List<Difference> refusals = new ArrayList<>();
         for (WatchedTable table : tables) {
             for (AppTrigger trigger : table.triggers()) {
-                WriteTargets.otherThan(database, trigger.withRoutines())
-                        .ifPresent(other -> refusals.add(new Difference(
-                                table.name(),
-                                "its trigger " + trigger.name() + " writes to the database " + other
-                                        + ", which this undo log does not cover",
-                                "move the table that it writes to into " + database + ", or drop the trigger")));
+                String other = trigger.otherDatabase();
+                if (!other.isEmpty()) {
+                    refusals.add(new Difference(
+                            table.name(),
+                            "its trigger " + trigger.name() + " writes to the database " + other
+                                    + ", which this undo log does not cover",
+                            "move the table that it writes to into " + database + ", or drop the trigger"));
+                }
             }
         }
         return refusals;

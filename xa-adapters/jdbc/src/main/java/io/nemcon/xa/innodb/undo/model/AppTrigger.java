@@ -1,5 +1,7 @@
 package io.nemcon.xa.innodb.undo.model;
 
+import io.nemcon.xa.innodb.risk.WriteTargets;
+import io.nemcon.xa.text.Tokens;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -7,87 +9,113 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A trigger of the application.
  *
  * @param timing BEFORE or AFTER
  * @param event INSERT, UPDATE or DELETE
- * @param code its body in lower case, without comments and string literals
- * @param uses the tables, views and routines of the database whose names occur in the code
- * @param withRoutines its code, followed by that of the routines which it calls, directly or through others
+ * @param skipsUndo whether it begins by declaring that it skips its work during an undo
+ * @param mayFail whether it has a statement that may fail whatever it names, or uses a routine of another database
+ * @param uses the tables, views and routines of the database whose names occur in its body
+ * @param sessionVariables the user variables that it or its routines name. The session of an undo may have none of them
+ * @param otherDatabase a database other than its own to which it or its routines write; empty if there is none
  */
-public record AppTrigger(String name, String timing, String event, String code, Set<String> uses, String withRoutines) {
+public record AppTrigger(
+        String name,
+        String timing,
+        String event,
+        boolean skipsUndo,
+        boolean mayFail,
+        Set<String> uses,
+        List<String> sessionVariables,
+        String otherDatabase) {
 
-    /** Quoted names in the first group, which are kept, and then string literals and comments. */
-    private static final Pattern NO_CODE =
-            Pattern.compile("(?s)(`[^`]*`|\"[^\"]*\")|'(?:[^'\\\\]++|\\\\.)*+'|(?:--\\s|#)[^\\n]*|/\\*(?!m?!).*?\\*/");
-
-    /** The beginning by which a trigger declares that it skips its work during an undo. */
-    private static final Pattern SKIPS_UNDO = Pattern.compile(
-            "\\s*(?:begin\\s+)?(?:declare\\s[^;]*;\\s*)*if\\s+@nemcon_undoing\\s+is\\s+null\\s+then\\b");
-
-    /** Statements that may fail whatever they name, and routines or tables of other databases. */
-    private static final Pattern MAY_FAIL =
-            Pattern.compile("\\b(?:signal|call|update|delete|select)\\b|\\.\\s*[\\w$`]+\\s*\\(");
-
-    private static final Pattern SESSION_VARIABLE = Pattern.compile("(?<![@\\w`])@(?!nemcon_)(?:[\\w$.]+|`[^`]+`)");
+    /**
+     * The database of a trigger.
+     *
+     * @param objects the names of its tables, views and routines
+     * @param routines the bodies of its routines by name, which a procedure and a function may share
+     */
+    public record Database(String name, Collection<String> objects, Map<String, List<Tokens>> routines) {}
 
     public AppTrigger {
         uses = Set.copyOf(uses);
+        sessionVariables = List.copyOf(sessionVariables);
     }
 
-    /**
-     * @param objects the names of the database's tables, views and routines
-     * @param routines the definitions of its routines, by name
-     */
-    public static AppTrigger of(
-            String name,
-            String timing,
-            String event,
-            String body,
-            Collection<String> objects,
-            Map<String, String> routines) {
-        String code = codeOf(body);
-        Set<String> uses = objects.stream().filter(one -> names(code, one)).collect(Collectors.toSet());
-        return new AppTrigger(name, timing, event, code, uses, withRoutines(code, routines));
+    public static AppTrigger of(String name, String timing, String event, Tokens body, Database database) {
+        List<Tokens> withRoutines = withRoutines(body, database.routines());
+        return new AppTrigger(
+                name,
+                timing,
+                event,
+                skipsUndo(body),
+                mayFail(body),
+                named(database.objects(), body),
+                withRoutines.stream()
+                        .flatMap(code -> variablesIn(code).stream())
+                        .toList(),
+                WriteTargets.otherThan(database.name(), withRoutines).orElse(""));
     }
 
-    private static String codeOf(String body) {
-        return NO_CODE.matcher(body.toLowerCase(Locale.ROOT))
-                .replaceAll(found -> found.group(1) == null ? " " : Matcher.quoteReplacement(found.group(1)));
-    }
-
-    private static String withRoutines(String code, Map<String, String> routines) {
-        List<String> reached = new ArrayList<>(List.of(code));
+    /** Returns the body, followed by those of the routines which it calls, directly or through others. */
+    private static List<Tokens> withRoutines(Tokens body, Map<String, List<Tokens>> routines) {
+        List<Tokens> reached = new ArrayList<>(List.of(body));
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < reached.size(); i++) {
-            String caller = reached.get(i);
-            routines.forEach((routine, definition) -> {
-                if (names(caller, routine) && seen.add(routine)) {
-                    reached.add(codeOf(definition));
+            for (String routine : named(routines.keySet(), reached.get(i))) {
+                if (seen.add(routine)) {
+                    reached.addAll(routines.getOrDefault(routine, List.of()));
                 }
-            });
+            }
         }
-        return String.join(";\n", reached);
+        return reached;
     }
 
-    /** Returns the user variables that it names. The session that runs an undo may have none of them. */
-    public Stream<String> sessionVariables() {
-        return SESSION_VARIABLE.matcher(withRoutines).results().map(MatchResult::group);
+    /** Returns those of the objects whose names occur in the code, other than as a column of the trigger's row. */
+    private static Set<String> named(Collection<String> objects, Tokens code) {
+        Set<String> names = new HashSet<>();
+        for (int at = 0; at < code.size(); at++) {
+            if (!code.is(at - 1, ".") || !code.isAny(at - 2, "new", "old")) {
+                names.add(code.lowerCaseName(at));
+            }
+        }
+        return objects.stream()
+                .filter(object -> names.contains(object.toLowerCase(Locale.ROOT)))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static boolean names(String code, String object) {
-        String written = object.toLowerCase(Locale.ROOT).replace("`", "``");
-        return code.contains(written)
-                && Pattern.compile("(?<![\\w$])(?<!\\b(?:new|old)\\.`?)" + Pattern.quote(written) + "(?![\\w$])")
-                        .matcher(code)
-                        .find();
+    private static List<String> variablesIn(Tokens code) {
+        List<String> variables = new ArrayList<>();
+        for (int at = 0; at < code.size(); at++) {
+            String word = code.word(at);
+            if (word.equals("@")) {
+                variables.add(word + code.text(at + 1).toLowerCase(Locale.ROOT));
+            } else if (word.startsWith("@") && !word.startsWith("@@") && !word.startsWith("@nemcon_")) {
+                variables.add(word);
+            }
+        }
+        return variables;
+    }
+
+    private static boolean skipsUndo(Tokens body) {
+        int at = body.skip(0, "begin");
+        while (body.is(at, "declare")) {
+            at = body.find(at, ";") + 1;
+        }
+        return body.are(at, "if", "@nemcon_undoing", "is", "null", "then");
+    }
+
+    private static boolean mayFail(Tokens body) {
+        for (int dot = body.find(0, "."); dot < body.size(); dot = body.find(dot + 1, ".")) {
+            if (body.is(dot + 2, "(")) {
+                return true;
+            }
+        }
+        return body.hasAny("signal", "call", "update", "delete", "select");
     }
 
     /**
@@ -97,11 +125,11 @@ public record AppTrigger(String name, String timing, String event, String code, 
      * @param guarded all guarded tables
      */
     public boolean mayFailUndo(List<WatchedTable> guarded) {
-        if (SKIPS_UNDO.matcher(code).lookingAt()) {
+        if (skipsUndo) {
             return false;
         }
-        return MAY_FAIL.matcher(code).find()
-                || !uses.isEmpty() && sessionVariables().findAny().isPresent()
+        return mayFail
+                || !uses.isEmpty() && !sessionVariables.isEmpty()
                 || !uses.stream().allMatch(used -> guarded.stream()
                         .anyMatch(table -> table.name().equals(used) && isJournal(table)));
     }

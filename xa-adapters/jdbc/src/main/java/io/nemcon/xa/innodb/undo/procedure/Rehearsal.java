@@ -38,7 +38,7 @@ public final class Rehearsal {
         StringBuilder hide = new StringBuilder();
         StringBuilder restore = new StringBuilder();
         List<String> variables = mayFail.stream()
-                .flatMap(AppTrigger::sessionVariables)
+                .flatMap(trigger -> trigger.sessionVariables().stream())
                 .distinct()
                 .sorted()
                 .toList();

@@ -15,10 +15,11 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
-import io.nemcon.xa.handle.PlainReads;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.innodb.xid.InnoDbXid;
 import io.nemcon.xa.testkit.TestMariaDb;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -139,7 +140,7 @@ class MariaDbBranchIT extends MariaDbTest {
                 "",
             })
     void statementsWithPossibleSideEffectsAreNotClassifiedAsReadOnly(String sql) {
-        assertThat(PlainReads.onlyReads(sql)).isFalse();
+        assertThat(SqlText.of(sql, SqlDialect.MYSQL).isPlainRead()).isFalse();
     }
 
     @ParameterizedTest
@@ -153,7 +154,7 @@ class MariaDbBranchIT extends MariaDbTest {
                 "values (1), (2)",
             })
     void plainQueriesAreClassifiedAsReadOnly(String sql) {
-        assertThat(PlainReads.onlyReads(sql)).isTrue();
+        assertThat(SqlText.of(sql, SqlDialect.MYSQL).isPlainRead()).isTrue();
     }
 
     @Test

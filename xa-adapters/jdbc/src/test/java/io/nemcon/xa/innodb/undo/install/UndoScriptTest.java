@@ -11,6 +11,8 @@ import io.nemcon.xa.innodb.undo.model.Column;
 import io.nemcon.xa.innodb.undo.model.Reference;
 import io.nemcon.xa.innodb.undo.model.UniqueKey;
 import io.nemcon.xa.innodb.undo.model.WatchedTable;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.Tokens;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +75,11 @@ class UndoScriptTest {
                     List.of(OWNED),
                     List.of(),
                     List.of(AppTrigger.of(
-                            "stamp", "BEFORE", "UPDATE", "call stamp(new.changed)", List.of("stamp"), Map.of()))));
+                            "stamp",
+                            "BEFORE",
+                            "UPDATE",
+                            Tokens.of("call stamp(new.changed)", SqlDialect.MYSQL),
+                            new AppTrigger.Database("shop", List.of("stamp"), Map.of())))));
 
     @Test
     void generatedMariaDbScriptMatchesStoredScript() throws Exception {

@@ -2,6 +2,8 @@ package io.nemcon.xa.innodb.undo.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.Tokens;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,12 @@ class AppTriggerTest {
     }
 
     private static boolean mayFail(String body) {
-        return AppTrigger.of("trigger", "AFTER", "UPDATE", body, OBJECTS, Map.of())
+        return AppTrigger.of(
+                        "trigger",
+                        "AFTER",
+                        "UPDATE",
+                        Tokens.of(body, SqlDialect.MYSQL),
+                        new AppTrigger.Database("shop", OBJECTS, Map.of()))
                 .mayFailUndo(GUARDED);
     }
 
