@@ -206,6 +206,12 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         PrimaryDataSource.configure(pool, settings);
     }
 
+    /** Only a branch switches auto-commit off, so that a connection which is used alone needs no switch. */
+    @Override
+    public boolean configureForApplicationPool() {
+        return true;
+    }
+
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         try {
@@ -219,6 +225,9 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     private WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
+        if (own.getAutoCommit()) {
+            own.setAutoCommit(false);
+        }
         Session session = sessions == null ? null : sessions.of(own);
         WatchedLocalWork work = new WatchedLocalWork(
                 own,
@@ -249,9 +258,12 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
         return lockWaits;
     }
 
+    /** Some drivers send a switch of auto-commit even if it changes nothing. */
     @Override
     public void useAlone(Connection pooled) throws SQLException {
-        pooled.setAutoCommit(true);
+        if (!pooled.getAutoCommit()) {
+            pooled.setAutoCommit(true);
+        }
     }
 
     /** Called for each new connection, which may lead to another server than the shared one does. */

@@ -111,7 +111,7 @@ final class LentConnection extends DelegatingConnection {
 
     @Override
     public void setReadOnly(boolean readOnly) throws SQLException {
-        boolean before = readOnlyBefore == null ? pooled.isReadOnly() : readOnlyBefore;
+        boolean before = readOnlyBefore == null ? loan.wasReadOnly(pooled) : readOnlyBefore;
         pinned.setReadOnly(readOnly);
         readOnlyBefore = before;
     }

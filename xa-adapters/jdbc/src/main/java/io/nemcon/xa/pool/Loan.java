@@ -34,6 +34,11 @@ abstract class Loan {
         };
     }
 
+    /** Whether the connection was read-only when it was lent. Connector/J asks the server for that. */
+    boolean wasReadOnly(Connection pooled) throws SQLException {
+        return pooled.isReadOnly();
+    }
+
     /** Called before the connection goes back to the pool, or on to the application. */
     void end() throws SQLException {}
 
@@ -69,6 +74,12 @@ abstract class Loan {
         OfHikari(HikariDataSource pool, Connection pooled) {
             this.pool = pool;
             this.pooled = pooled;
+        }
+
+        /** HikariCP restores its own setting whenever it gets a connection back. */
+        @Override
+        boolean wasReadOnly(Connection lent) {
+            return pool.isReadOnly();
         }
 
         /** HikariCP has not seen the commit. It would roll back by itself, and keep the connection even if that fails. */

@@ -9,7 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Collects the resources that data sources register for recovery, without running a recovery agent. */
 public final class FakeRegistrar implements RecoveryRegistrar {
 
+    public volatile boolean embeddedLedger;
+
     private final Map<ResourceName, RecoverableResource> resources = new ConcurrentHashMap<>();
+
+    @Override
+    public boolean hasEmbeddedLedger() {
+        return embeddedLedger;
+    }
 
     @Override
     public void register(RecoverableResource resource) {

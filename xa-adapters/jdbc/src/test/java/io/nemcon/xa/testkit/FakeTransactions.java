@@ -2,6 +2,7 @@ package io.nemcon.xa.testkit;
 
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.BranchEnd;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
@@ -41,12 +42,18 @@ public final class FakeTransactions implements Enlister {
         public volatile boolean active = true;
         public volatile boolean rollbackOnly;
         public volatile long millisLeft = 60_000;
+        public volatile BranchSettings settings = BranchSettings.DEFAULTS;
 
         private final boolean mayUseLastResource;
 
         Transaction(Gtrid gtrid, boolean mayUseLastResource) {
             this.gtrid = gtrid;
             this.mayUseLastResource = mayUseLastResource;
+        }
+
+        @Override
+        public BranchSettings settings() {
+            return settings;
         }
 
         @Override

@@ -120,9 +120,12 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
         }
     }
 
+    /** Connector/J sends a switch of auto-commit even if it changes nothing. */
     @Override
     public void useAlone(Connection connection) throws SQLException {
-        connection.setAutoCommit(true);
+        if (!connection.getAutoCommit()) {
+            connection.setAutoCommit(true);
+        }
     }
 
     @Override
