@@ -5,7 +5,6 @@ import io.nemcon.client.AgentPort;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.protocol.LedgerVersions;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -36,8 +35,7 @@ final class CommitCounter {
 
     private static final String NO_COUNTERS =
             "a restore or a failover that loses commits may go unnoticed, because the group keeps no"
-                    + " commit counters for it. They need ledger version " + LedgerVersions.WITH_COUNTERS
-                    + " on all nodes, and are off after 'nemcon resource bind --any-server'";
+                    + " commit counters for it. They are off after 'nemcon resource bind --any-server'";
 
     private final AgentPort port;
     private final RiskRegistry risks;

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +40,6 @@ public final class Claiming {
     private final Host host;
     private final Sessions sessions;
     private final AtomicLong others = new AtomicLong();
-    private final AtomicBoolean warnedOfRefusal = new AtomicBoolean();
 
     Claiming(Host host, Sessions sessions) {
         this.host = host;
@@ -102,10 +100,10 @@ public final class Claiming {
         }
         String names = names(claim.acquire().wants());
         CompletableFuture<Void> answered = claim.reserve(minimumMs).thenAccept(result -> {
-            if (result instanceof Result.Refused refused && warnedOfRefusal.compareAndSet(false, true)) {
+            if (result instanceof Result.Refused refused) {
                 LOG.warn(
-                        "{}: the group cannot keep minimum times, so they end when this application shuts down, and a"
-                                + " job may then run twice; upgrade the nodes: {}",
+                        "{}: the group has refused the minimum time, so it ends when this application shuts down, and a"
+                                + " job may then run twice: {}",
                         names,
                         refused.why());
             }

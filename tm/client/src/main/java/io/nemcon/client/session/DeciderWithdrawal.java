@@ -42,7 +42,7 @@ final class DeciderWithdrawal extends NumberWindow.Slot {
     private void send(boolean first) {
         DeciderCommand command = new DeciderCommand.DecidesNoMore(resource);
         sessions.deciders().propose(session.header(this), command).whenComplete((result, failure) -> {
-            // An older group refuses the command. That rules it out only if no earlier copy may be on its way.
+            // A refusal rules the command out only if no earlier copy may be on its way.
             boolean refused = first
                     && failure != null
                     && Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;

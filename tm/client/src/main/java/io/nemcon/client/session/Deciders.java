@@ -280,7 +280,7 @@ public final class Deciders {
 
     /**
      * Tells the group who could have decided a transaction that its owner has aborted, so that the branches that are
-     * left do not wait for other databases. Nothing depends on the answer: an older group asks all of them.
+     * left do not wait for other databases. Nothing depends on the answer: without the command, all of them are asked.
      */
     void askOnly(ClientSession session, Gtrid gtrid, ResourceName branch, DeciderTag decider) {
         propose(session.header(), new DeciderCommand.Settle(branch, List.of(gtrid), List.of(decider)))

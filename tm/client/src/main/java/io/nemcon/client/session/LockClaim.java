@@ -133,12 +133,6 @@ public final class LockClaim extends NumberWindow.Slot {
         return claims.reserve(this, minimumMs);
     }
 
-    /** Like {@link #release}, for a lock that nobody waits for: the group is told a moment later, of many at once. */
-    public void releaseLater() {
-        giveUp();
-        claims.releaseLater(this);
-    }
-
     /** The transaction that it belonged to has ended, and the group takes it back by itself. */
     public void endedWithTransaction() {
         giveUp();

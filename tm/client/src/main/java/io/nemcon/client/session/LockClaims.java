@@ -163,7 +163,7 @@ public final class LockClaims {
     }
 
     /** Releases the claim together with the others that are given up within a short time. */
-    void releaseLater(LockClaim claim) {
+    private void releaseLater(LockClaim claim) {
         unreleased.add(claim);
         if (releaseScheduled.compareAndSet(false, true)) {
             sessions.later(this::releaseTogether, RELEASES_GATHERED_MS);
