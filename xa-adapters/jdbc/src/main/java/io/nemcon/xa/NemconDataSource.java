@@ -157,10 +157,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
                     "25000");
         }
         if (branch == null) {
-            boolean forNemcon = OwnStatements.isConnecting();
-            Connection connection = alone(forNemcon);
-            // An enlister that gives no branch in a transaction keeps the caller, an id generator, out on purpose.
-            return forNemcon || enlister.inTransaction() ? connection : watched.watch(connection);
+            return alone(OwnStatements.isConnecting());
         }
         if (branch instanceof WorkBranch work) {
             return work.newHandle();
@@ -231,7 +228,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             Connection connection = borrow();
             try {
                 if (!forNemcon) {
-                    return handOver(connection);
+                    return forApplication(connection);
                 }
                 database.useAlone(connection);
                 return connection;
@@ -244,9 +241,17 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         }
     }
 
+    private Connection forApplication(Connection borrowed) throws SQLException {
+        if (enlister.inTransaction()) { // The enlister keeps the caller, an id generator, out on purpose.
+            return handOver(borrowed);
+        }
+        Connection physical = borrowed.unwrap(Connection.class);
+        return watched.watch(handOver(borrowed), () -> timeouts.beforeUnseenWork(physical));
+    }
+
     private Connection handOver(Connection connection) throws SQLException {
         database.useAlone(connection);
-        timeouts.reset(connection);
+        timeouts.beforeUseAlone(connection);
         return pool.handOver(connection);
     }
 

@@ -66,6 +66,7 @@ final class WatchedObject implements InvocationHandler {
                     || target.equals(first instanceof Connection other ? WatchedConnections.unwatched(other) : first);
         }
         if (method.getName().equals("unwrap")) {
+            session.beforeUnseenWork();
             return unwrap(method, args);
         }
         Object result = call(method, args, first instanceof String sql ? sql : preparedSql);
@@ -93,6 +94,11 @@ final class WatchedObject implements InvocationHandler {
             case "addBatch" -> {
                 if (sql != null && (args != null || batch.isEmpty())) {
                     batch.add(sql);
+                }
+            }
+            case "setAutoCommit" -> {
+                if (args != null && Boolean.FALSE.equals(args[0])) {
+                    session.beforeUnseenWork();
                 }
             }
             case "clearBatch" -> batch.clear();

@@ -4,6 +4,7 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.handle.WatchedConnections.Guard;
+import io.nemcon.xa.handle.WatchedConnections.Preparation;
 import io.nemcon.xa.text.SqlText;
 import io.nemcon.xa.text.Tokens;
 import java.sql.BatchUpdateException;
@@ -30,6 +31,7 @@ final class WatchedSession {
     private final Guard guard;
     private final Reader reader;
     private final Consumer<SqlText> schemaChanges;
+    private final Preparation beforeUnseenWork;
 
     private boolean begunBySql;
     private boolean autoCommitOffBySql;
@@ -40,13 +42,22 @@ final class WatchedSession {
             Enlister enlister,
             Guard guard,
             Reader reader,
-            Consumer<SqlText> schemaChanges) {
+            Consumer<SqlText> schemaChanges,
+            Preparation beforeUnseenWork) {
         this.connection = connection;
         this.resource = resource;
         this.enlister = enlister;
         this.guard = guard;
         this.reader = reader;
         this.schemaChanges = schemaChanges;
+        this.beforeUnseenWork = beforeUnseenWork;
+    }
+
+    /** See {@link WatchedConnections#watch}. A connection that was closed may be another thread's by now. */
+    void beforeUnseenWork() throws SQLException {
+        if (!connection.isClosed() && !isInOwnTransaction()) {
+            beforeUnseenWork.run();
+        }
     }
 
     /**
@@ -62,6 +73,9 @@ final class WatchedSession {
             SqlText text = sql.isEmpty() ? SqlText.NONE : reader.read(sql, connection);
             change = change == null && text.changesRows() ? text : change;
             texts.add(text);
+            if (beginsTransaction(text.statements().get(0))) {
+                beforeUnseenWork();
+            }
         }
         Object result = change == null ? call.run() : write(statement, texts, change, call);
         for (SqlText text : texts) {

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * holds a row. Prepared branches survive the end of their connection. Thread-safe.
  *
  * <p>The timeouts stay on a pooled connection between transactions, so a transaction like the one before it sends no
- * statement for them. They are reset before the application uses the connection outside of a transaction. A pool that
- * Nemcon borrows from has users that it does not see, so it keeps only those that end unreachable clients. A
- * coordinated transaction gets the others too, for as long as it has the connection.
+ * statement for them. Those that end a silent client are reset before the application uses the connection outside of a
+ * transaction. A pool that Nemcon borrows from has users that it does not see, so it keeps only those that end
+ * unreachable clients. A coordinated transaction gets the others too, for as long as it has the connection.
  */
 public final class ServerTimeouts {
 
@@ -152,8 +152,18 @@ public final class ServerTimeouts {
         }
     }
 
-    /** Restores the session's own settings, for use outside of transactions. */
-    public void reset(Connection pooled) throws SQLException {
+    /** Restores those of the session's own settings that ordinary statements outside of transactions could notice. */
+    public void beforeUseAlone(Connection pooled) throws SQLException {
+        if (SessionTimeouts.endSilentClient(pooled)) {
+            SessionTimeouts.reset(pooled);
+        }
+    }
+
+    /**
+     * Restores all of them, before the application works with the driver itself. The timeouts for unreachable clients
+     * would also end a COPY whose reader pauses.
+     */
+    public void beforeUnseenWork(Connection pooled) throws SQLException {
         SessionTimeouts.reset(pooled);
     }
 

@@ -30,6 +30,13 @@ final class SessionTimeouts {
         return now != null && now.limitSeconds == limitSeconds && now.evenIfReachable == evenIfReachable;
     }
 
+    /** Whether timeouts are set that end a session although its client can be reached. */
+    static boolean endSilentClient(Connection pooled) throws SQLException {
+        SessionTimeouts session = OF_CONNECTIONS.get(keyOf(pooled));
+        Applied now = session == null ? null : session.applied;
+        return now != null && now.evenIfReachable;
+    }
+
     /** Replaces the timeouts of a connection, which has no transaction if they are transactional. After an exception it has to be discarded. */
     static void set(
             Connection pooled, Statements statements, int limitSeconds, boolean evenIfReachable, int answerTimeoutMs)

@@ -27,6 +27,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -176,7 +177,11 @@ class ServerTimeoutsIT {
                         .isEqualTo(serversLimit());
                 if (isPostgres()) {
                     assertThat(PlainSql.text(pool, "show tcp_user_timeout")).isEqualTo("20000");
-                    assertThat(PlainSql.text(orders, "show tcp_user_timeout")).isEqualTo("0");
+                    assertTcpTimeoutEndsBefore(
+                            connection -> connection.unwrap(PGConnection.class), transactions, orders);
+                    assertTcpTimeoutEndsBefore(connection -> connection.setAutoCommit(false), transactions, orders);
+                    assertTcpTimeoutEndsBefore(
+                            connection -> connection.createStatement().execute("begin; commit"), transactions, orders);
                 }
                 assertThat(orders.limits()).doesNotContain("vanish");
             }
@@ -187,6 +192,17 @@ class ServerTimeoutsIT {
                 assertThat(limit(pool)).isEqualTo(serversLimit());
                 assertThat(orders.limits()).doesNotContain("vanish");
             }
+        }
+    }
+
+    /** The timeout would end a COPY whose reader pauses. For other statements it stays, which saves two round trips. */
+    private void assertTcpTimeoutEndsBefore(
+            ThrowingConsumer<Connection> work, FakeTransactions transactions, DataSource source) throws SQLException {
+        limitInTransaction(transactions, source, Duration.ofSeconds(60));
+        try (Connection alone = source.getConnection()) {
+            assertThat(text(alone, "show tcp_user_timeout")).isEqualTo("20000");
+            work.accept(alone);
+            assertThat(text(alone, "show tcp_user_timeout")).isEqualTo("0");
         }
     }
 

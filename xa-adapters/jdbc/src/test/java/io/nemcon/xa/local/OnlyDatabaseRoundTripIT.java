@@ -17,6 +17,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Work on an application's only database, with connections from its own pool, sends no more messages than without
@@ -51,9 +53,13 @@ class OnlyDatabaseRoundTripIT {
     }
 
     private final FakeTransactions transactions = new FakeTransactions();
+    private boolean onlyResource = true;
 
-    @Test
-    void postgresql() throws Exception {
+    /** With PostgreSQL that also holds in two-phase mode, which an application with further resources has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void postgresql(boolean only) throws Exception {
+        onlyResource = only;
         TestPostgres.resetDatabase(DATABASE);
         compare(TestPostgres.port(), port -> TestPostgres.ownerUrl(DATABASE, port));
     }
@@ -88,7 +94,7 @@ class OnlyDatabaseRoundTripIT {
             try (NemconDataSource source = NemconDataSource.builder(transactions, registrar, "shop")
                     .url(pool.getJdbcUrl())
                     .borrowFrom(pool)
-                    .onlyResource(true)
+                    .onlyResource(onlyResource)
                     .build()) {
                 for (Work first : Work.values()) {
                     for (Work second : Work.values()) {
