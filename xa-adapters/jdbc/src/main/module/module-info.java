@@ -24,6 +24,10 @@ module io.nemcon.xa {
     exports io.nemcon.xa.handle to
             io.nemcon.spring.boot;
 
+    // It also reads the statements of persistence units.
+    exports io.nemcon.xa.text to
+            io.nemcon.spring.boot;
+
     // Drivers make their sockets by the factory's name.
     exports io.nemcon.xa.socket to
             mysql.connector.j,

@@ -4,6 +4,8 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.xa.spi.BranchHandle;
+import io.nemcon.xa.text.SqlDialect;
+import io.nemcon.xa.text.SqlText;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -11,7 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.sql.Statement;
-import java.util.regex.Pattern;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,13 +29,7 @@ final class WriteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(WriteGuard.class);
 
     /** The first words of the statements that a query may begin with. Some dialects run an INSERT as a query. */
-    private static final Pattern QUERY = Pattern.compile(
-            "(?:[\\s(]|/\\*.*?\\*/|--[^\\n]*\\n)*+(?:select|with|values|show|table|explain)\\b",
-            Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-
-    /** A change within a query, as in {@code FINAL TABLE (INSERT ...)}, or after a common table expression. */
-    private static final Pattern NESTED_CHANGE = Pattern.compile(
-            "(?:[()]|\\banalyze\\s)\\s*(?:insert|update|delete|merge)\\s+[^\\s(]", Pattern.CASE_INSENSITIVE);
+    private static final Set<String> QUERIES = Set.of("select", "with", "values", "show", "table", "explain");
 
     /** The SQL state of a write in a read-only transaction. */
     private static final String READ_ONLY = "25006";
@@ -74,9 +70,10 @@ final class WriteGuard {
     }
 
     private void requireOnlyReading(Guarded guarded, String method, String sql) throws SQLException {
+        SqlText text = SqlDialect.of(guarded.connection()).read(sql, guarded.connection());
         boolean isQuery = (method.equals("executeQuery") || method.equals("execute"))
-                && QUERY.matcher(sql).lookingAt()
-                && !NESTED_CHANGE.matcher(sql).find();
+                && QUERIES.contains(text.firstWord())
+                && !text.changesRows();
         if (!isQuery) {
             throw new SQLNonTransientException(guarded.refusal(), "25000");
         }
