@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -110,8 +111,12 @@ public final class WorkGate {
         earlyEnd.keepConnection();
         listener.beforeOwnStatements();
         risks.beforeOwnStatements();
-        return new EnlistedConnection(
-                this, connection instanceof FilteredConnection filtered ? filtered.unfiltered() : connection);
+        return new EnlistedConnection(this, unfiltered());
+    }
+
+    /** The connection for Nemcon's own statements, which the filters of an application's pool might refuse. */
+    private Connection unfiltered() {
+        return connection instanceof FilteredConnection filtered ? filtered.unfiltered() : connection;
     }
 
     /**
@@ -234,7 +239,11 @@ public final class WorkGate {
 
     /** Reads the application's SQL, and refuses it unless it is among the {@link AllowedStatements}. */
     SqlText accept(String sql) throws SQLException {
-        SqlText text = listener.dialect().read(sql, connection);
+        SqlText text = SqlText.of(sql, listener.dialect());
+        if (text.mayDependOnSession()) { // A question to the server is work like any other.
+            text = (SqlText)
+                    Objects.requireNonNull(run(true, () -> listener.dialect().read(sql, unfiltered())));
+        }
         AllowedStatements.require(text, listener, context);
         return text;
     }

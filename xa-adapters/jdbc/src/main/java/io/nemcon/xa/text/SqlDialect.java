@@ -87,7 +87,7 @@ public enum SqlDialect {
      */
     public SqlText read(String sql, Connection session) throws SQLException {
         SqlText text = SqlText.of(sql, this);
-        if (!text.tokens().hasBackslashBeforeQuote()) {
+        if (!text.mayDependOnSession()) {
             return text;
         }
         SqlText reading = text;

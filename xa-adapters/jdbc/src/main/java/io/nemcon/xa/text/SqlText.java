@@ -87,6 +87,11 @@ public final class SqlText {
         return tokens;
     }
 
+    /** Whether a setting of the session may change how it is read; see {@link SqlDialect#read}. */
+    public boolean mayDependOnSession() {
+        return tokens.hasBackslashBeforeQuote();
+    }
+
     /** The position of the first word, which may follow brackets or the beginning of a JDBC escape. */
     public int start() {
         return start;

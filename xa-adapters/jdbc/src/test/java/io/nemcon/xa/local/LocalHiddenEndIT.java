@@ -326,6 +326,7 @@ public class LocalHiddenEndIT {
         List<String> harmless() {
             return List.of(
                     "call counts()",
+                    "select 'it\\'s; commit; it\\'s'", // Only the session's mode tells that this is one literal.
                     "prepare s from 'select 1'",
                     "execute s",
                     "drop prepare s",
