@@ -702,16 +702,6 @@ class JoinedTransactionsTest {
         assertThat(unfinishedTransactionCount()).isEqualTo(1);
     }
 
-    @Test
-    void rollbackAfterImplicitCommitInServiceOpensIncident() throws Exception {
-        TransactionContext context = begin();
-        callService(stock, context, scope -> enlist(stock, "shelf", shelf.withPartialCommit("CREATE INDEX committed")));
-        app.transactionManager().rollback();
-
-        await().atMost(20, TimeUnit.SECONDS).until(() -> !incidents().isEmpty());
-        assertThat(incidents().get(0).evidence()).contains("branch shelf: CREATE INDEX committed");
-    }
-
     private List<Answer.IncidentInfo> incidents() throws Exception {
         Answer answer = app.agentPort().query(new Query.Incidents(0, 10, false)).get(20, TimeUnit.SECONDS);
         return ((Answer.Incidents) answer).incidents();

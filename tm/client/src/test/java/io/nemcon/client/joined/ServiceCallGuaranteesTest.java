@@ -21,6 +21,8 @@ import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.ForwardingGroupChannel;
@@ -351,6 +353,21 @@ class ServiceCallGuaranteesTest {
         assertThatThrownBy(orders.transactionManager()::commit)
                 .isInstanceOf(HeuristicMixedException.class)
                 .hasMessageContainingAll("in resource shelf", "incident");
+    }
+
+    @Test
+    void rollbackFailsAndOpensIncidentIfAServiceHasCommittedImplicitly() throws Exception {
+        shelf.withPartialCommit("CREATE INDEX committed");
+        orders.transactionManager().begin();
+        callService(orders, stock, true, workThatEnlistsBranch(stock));
+
+        assertThatThrownBy(orders.transactionManager()::rollback)
+                .isInstanceOf(SystemException.class)
+                .hasMessageContaining("HEURISTIC_MIXED in resource shelf");
+        Answer answer =
+                orders.agentPort().query(new Query.Incidents(0, 10, false)).get(20, TimeUnit.SECONDS);
+        assertThat(((Answer.Incidents) answer).incidents().get(0).evidence())
+                .contains("branch shelf: CREATE INDEX committed");
     }
 
     @Test
