@@ -16,7 +16,7 @@ import picocli.CommandLine.HelpCommand;
             PgBenchmark.class,
             LatencyBenchmark.class,
             MySqlBenchmark.class,
-            LocalBenchmark.class,
+            SpringBenchmark.class,
             GuardedBenchmark.class,
             ContendedBenchmark.class,
             UndoBenchmark.class,

@@ -53,6 +53,17 @@ final class MachineFacts {
             "curator",
             "curator-recipes");
 
+    /** Releases of what takes part in a Spring Boot application. */
+    static final Map<String, String> SPRING = Map.of(
+            "springBoot",
+            "spring-boot-autoconfigure",
+            "hibernate",
+            "hibernate-core",
+            "pgjdbc",
+            "postgresql",
+            "hikari",
+            "HikariCP");
+
     /** Releases of what hands out locks and knows services. */
     static final Map<String, String> COORDINATION =
             Map.of("zookeeper", "zookeeper", "curator", "curator-recipes", "jetcd", "jetcd-core", "etcd", "");

@@ -23,6 +23,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes results as tables and a chart into docs/reference/performance.md.",
             "",
+            "Any subset of the results will do: figures without a new result stay as they are. Only the results of"
+                    + " locks and registry have to be given together.",
+            "",
             "Example: nemcon bench report tm.json pg.json crash.json"
         })
 final class ReportCommand implements Callable<Integer> {
@@ -46,9 +49,10 @@ final class ReportCommand implements Callable<Integer> {
         for (Path file : files) {
             results.add(BenchResult.read(file));
         }
-        new PerformancePage(docs).write(results);
-        new Screen(Objects.requireNonNull(spec).commandLine().getErr())
-                .say("%s holds the figures now.", docs.resolve("performance.md"));
+        List<String> kept = new PerformancePage(docs).write(results);
+        Screen screen = new Screen(Objects.requireNonNull(spec).commandLine().getErr());
+        screen.say("%s holds the figures now.", docs.resolve("performance.md"));
+        kept.forEach(comparison -> screen.say("No new result, so the earlier figures stay: " + comparison));
         return 0;
     }
 }

@@ -42,6 +42,15 @@ class BenchShortIT extends ShortBench {
     }
 
     @Test
+    void everyKindOfWorkIsMeasuredWithTheStarterAndWithoutIt() throws Exception {
+        BenchResult result = runShort("spring");
+
+        assertThat(result.rows()).extracting(Row::system).containsOnly("plain", "nemcon-one", "nemcon-two");
+        assertThat(result.rows()).extracting(Row::workload).contains("spring-postgresql-jpa-change");
+        assertThat(bench.err()).containsPattern("plain is process \\d+, with JpaTransactionManager");
+    }
+
+    @Test
     void transfersAreMeasuredWithSynchronousStandbys() throws Exception {
         BenchResult result = runShort("pg", "--standbys", "--systems", "nemcon-embedded,narayana-artemis");
 
@@ -106,6 +115,8 @@ class BenchShortIT extends ShortBench {
         "tm --threads 0, 1 to 256",
         "pg --delay 1h, such as 500us or 1ms",
         "latency --rate 0, at least 10",
+        "spring --threads 33, 1 to 32",
+        "spring --work sleep, sleep",
         "locks --systems chubby, chubby",
         "recovery --branches 1;7, even numbers",
         "failover --kills 0, at least 1",

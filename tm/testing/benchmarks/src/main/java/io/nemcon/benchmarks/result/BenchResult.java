@@ -95,12 +95,20 @@ public record BenchResult(
         return rows.stream().collect(Collectors.groupingBy(Row::workload, LinkedHashMap::new, Collectors.toList()));
     }
 
+    /** Whether it has figures for the page's tables of transactions. */
+    boolean isOfTransactions() {
+        return rows.stream().anyMatch(Row::isOfTransactions) || !crashes.isEmpty() || !failovers.isEmpty();
+    }
+
     List<MemoryRow> held() {
         return memory == null ? List.of() : memory;
     }
 
     /** Returns lines for a terminal. */
     public List<String> inTerminal() {
+        if (rows.stream().anyMatch(Row::isOfSpring)) {
+            return new SpringTables(List.of(this)).inTerminal();
+        }
         List<String> lines = new ArrayList<>();
         byWorkload().values().forEach(ofWork -> {
             lines.add(ofWork.get(0).describeWork());

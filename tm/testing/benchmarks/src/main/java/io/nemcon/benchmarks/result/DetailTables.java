@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The figures of transactions behind the summary. Each kind of figure has one table for all results. */
 final class DetailTables {
@@ -33,6 +32,12 @@ final class DetailTables {
         }
     }
 
+    /** @param keyColumns the number of columns, from the first on, that identify what was measured */
+    record Section(String title, int keyColumns, PageTable table) {}
+
+    /** The system, what became of its disk, and its timers. */
+    private static final int CRASH_KEY_COLUMNS = 3;
+
     private final List<BenchResult> results;
     private final Summary summary;
 
@@ -41,52 +46,45 @@ final class DetailTables {
         this.summary = summary;
     }
 
-    List<String> inMarkdown() {
-        return Stream.of(
-                        section(
-                                "Throughput",
-                                columns(figure("transactions a second", Figure.tps), rounds()),
-                                lines(row -> !row.hasFixedRate() && !summary.comparesWith(row))),
-                        section(
-                                "Latency and processor time under full load",
-                                columns(
-                                        figure("99th percentile in ms", Figure.p99Ms),
-                                        microseconds("application", Figure.applicationCpuMsPerTx),
-                                        microseconds("log servers", Figure.logCpuMsPerTx),
-                                        microseconds("databases", Figure.databasesCpuMsPerTx),
-                                        microseconds("included late clean-up", Figure.cleanUpCpuMsPerTx)),
-                                lines(row -> !row.hasFixedRate()
-                                        && (row.figures().containsKey(Figure.p99Ms)
-                                                || row.figures().containsKey(Figure.applicationCpuMsPerTx)))),
-                        section(
-                                "Latency at a fixed rate",
-                                columns(
-                                        column(
-                                                "median in ms",
-                                                Figure.p50Ms,
-                                                ms -> String.format(Locale.ROOT, "%.1f", ms)),
-                                        figure("99th percentile in ms", Figure.p99Ms),
-                                        figure("transactions a second", Figure.tps),
-                                        rounds()),
-                                lines(Row::hasFixedRate)),
-                        section("After kill -9 of the application", CrashRow.COLUMNS, ofAll(BenchResult::crashes)),
-                        section("After kill -9 of the leader", FailoverRow.COLUMNS, ofAll(BenchResult::failovers)))
-                .flatMap(List::stream)
-                .toList();
+    /** Returns all sections, also those for which the results have no figures. */
+    List<Section> sections() {
+        return List.of(
+                section(
+                        "Throughput",
+                        columns(figure("transactions a second", Figure.tps), rounds()),
+                        lines(row -> !row.hasFixedRate() && !summary.comparesWith(row))),
+                section(
+                        "Latency and processor time under full load",
+                        columns(
+                                figure("99th percentile in ms", Figure.p99Ms),
+                                microseconds("application", Figure.applicationCpuMsPerTx),
+                                microseconds("log servers", Figure.logCpuMsPerTx),
+                                microseconds("databases", Figure.databasesCpuMsPerTx),
+                                microseconds("included late clean-up", Figure.cleanUpCpuMsPerTx)),
+                        lines(row -> !row.hasFixedRate()
+                                && (row.figures().containsKey(Figure.p99Ms)
+                                        || row.figures().containsKey(Figure.applicationCpuMsPerTx)))),
+                section(
+                        "Latency at a fixed rate",
+                        columns(
+                                column("median in ms", Figure.p50Ms, ms -> String.format(Locale.ROOT, "%.1f", ms)),
+                                figure("99th percentile in ms", Figure.p99Ms),
+                                figure("transactions a second", Figure.tps),
+                                rounds()),
+                        lines(Row::hasFixedRate)),
+                new Section(
+                        "After kill -9 of the application",
+                        CRASH_KEY_COLUMNS,
+                        PageTable.of(new FigureTable<>(CrashRow.COLUMNS, ofAll(BenchResult::crashes)))),
+                section("After kill -9 of the leader", FailoverRow.COLUMNS, ofAll(BenchResult::failovers)));
     }
 
     private <R> List<R> ofAll(Function<BenchResult, List<R>> rows) {
         return results.stream().map(rows).flatMap(List::stream).toList();
     }
 
-    private static <R> List<String> section(String title, List<FigureTable.Column<R>> columns, List<R> rows) {
-        if (rows.isEmpty()) {
-            return List.of();
-        }
-        List<String> text = new ArrayList<>(List.of("### " + title, ""));
-        text.addAll(new FigureTable<>(columns, rows).inMarkdown());
-        text.add("");
-        return text;
+    private static <R> Section section(String title, List<FigureTable.Column<R>> columns, List<R> rows) {
+        return new Section(title, 1, PageTable.of(new FigureTable<>(columns, rows)));
     }
 
     private List<Line> lines(Predicate<Row> wanted) {
@@ -95,7 +93,7 @@ final class DetailTables {
             for (List<Row> ofWork : result.byWorkload().values()) {
                 int start = lines.size();
                 Map<String, List<Row>> bySystem = ofWork.stream()
-                        .filter(Row::isOfTransactions)
+                        .filter(row -> row.isOfTransactions() && !row.isOfSpring())
                         .filter(wanted)
                         .collect(Collectors.groupingBy(Row::system, LinkedHashMap::new, Collectors.toList()));
                 bySystem.values().forEach(rows -> lines.add(new Line(lines.size() == start, result.settings(), rows)));

@@ -19,6 +19,9 @@ public enum Figure {
     databasesCpuMsPerTx("db cpu", "%.3f"),
     /** The part of the three figures above that is spent minutes or hours after the commit. */
     cleanUpCpuMsPerTx("late cpu", "%.3f"),
+    /** Counted as writes to sockets, so a message that is larger than the driver's buffer counts more than once. */
+    roundTripsPerTx("round trips", "%.1f"),
+    allocatedKbPerTx("kB/tx", "%,.1f"),
     forcesPerTx("forces/tx", "%.3f");
 
     private final String heading;

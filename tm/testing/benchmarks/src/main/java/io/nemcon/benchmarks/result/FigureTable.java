@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Rows for people: aligned columns in a terminal, or Markdown. A column without any value is left out. Immutable. */
 record FigureTable<R>(List<Column<R>> columns, List<R> rows) {
 
-    private static final String NONE = "-";
+    static final String NONE = "-";
 
     /** @param cell null where there is nothing to show */
     record Column<R>(String heading, boolean isNumber, Function<R, @Nullable Object> cell) {}

@@ -1,9 +1,11 @@
 package io.nemcon.benchmarks.result;
 
+import io.nemcon.benchmarks.result.PageText.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,72 +17,105 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the figures that readers compare into {@code performance.md}, between its markers, and the chart beside it.
- * Forced writes and memory stay in the results.
+ * Figures without a new result are kept. Forced writes and memory stay in the results.
  *
  * @param docs the folder in which that page is
  */
 public record PerformancePage(Path docs) {
 
-    static final String BEGIN = "<!-- figures: written by nemcon bench report -->";
-    static final String END = "<!-- end of figures -->";
-    static final String COORDINATION_BEGIN =
-            "<!-- figures of locks and the registry: written by nemcon bench report -->";
-    static final String COORDINATION_END = "<!-- end of figures of locks and the registry -->";
+    static final Part SUMMARY = new Part("summary");
+    static final Part TRANSACTIONS = new Part("figures");
+    static final Part STARTER_THROUGHPUT = new Part("throughput with the starter");
+    static final Part STARTER_COSTS = new Part("costs of the starter");
+    static final Part COORDINATION = new Part("figures of locks and the registry");
 
-    /** A page without these markers gets the summary at the top of its other figures. */
-    static final String SUMMARY_BEGIN = "<!-- summary: written by nemcon bench report -->";
-
-    static final String SUMMARY_END = "<!-- end of summary -->";
+    private static final String MACHINE = "Measured with: ";
+    private static final String OR = " or ";
 
     /**
-     * Figures of which there are no results stay as they are.
+     * Returns the names of the comparisons in the summary that have kept their figures.
      *
-     * @throws IOException if there is nothing to write, or the page or a marker is not there
+     * @throws IOException if there is nothing to write, or the page or a marker is not there; nothing has changed then
      */
-    public void write(List<BenchResult> results) throws IOException {
-        Summary summary = new Summary(results);
-        List<String> transactions = new ArrayList<>(new DetailTables(results, summary).inMarkdown());
-        List<String> coordination = new ArrayList<>();
-        for (BenchResult result : results) {
-            if (!result.rows().isEmpty() && !result.rows().get(0).isOfTransactions()) {
-                coordination.addAll(sideBySide(result.rows()));
-                coordination.addAll(List.of("", describe(List.of(result.settings())), ""));
-            }
-        }
-        if (transactions.isEmpty() && coordination.isEmpty()) {
+    public List<String> write(List<BenchResult> results) throws IOException {
+        List<BenchResult> ofTransactions =
+                results.stream().filter(BenchResult::isOfTransactions).toList();
+        List<BenchResult> ofCoordination = results.stream()
+                .filter(result -> !result.isOfTransactions() && !result.rows().isEmpty())
+                .toList();
+        if (ofTransactions.isEmpty() && ofCoordination.isEmpty()) {
             throw new IOException("there are no figures for " + docs.resolve("performance.md") + " in these results");
         }
-        String machine = "Measured with: "
-                + describe(results.stream().map(BenchResult::machine).toList());
-        (transactions.isEmpty() ? coordination : transactions).add(machine);
-        List<String> overview = summary.inMarkdown();
-        if (Files.readString(docs.resolve("performance.md")).contains(SUMMARY_BEGIN)) {
-            write(SUMMARY_BEGIN, overview, SUMMARY_END);
-        } else {
-            transactions.addAll(0, overview);
+        PageText page = new PageText(docs.resolve("performance.md"));
+        Summary summary = new Summary(ofTransactions);
+        if (!ofCoordination.isEmpty()) {
+            writeCoordination(page, ofCoordination);
         }
-        write(BEGIN, transactions, END);
-        write(COORDINATION_BEGIN, coordination, COORDINATION_END);
-        if (!overview.isEmpty()) {
+        if (!ofTransactions.isEmpty()) {
+            writeTransactions(page, ofTransactions, summary);
+            SpringTables spring = new SpringTables(ofTransactions);
+            writeCells(page, STARTER_THROUGHPUT, PageTable.of(spring.throughput()));
+            writeCells(page, STARTER_COSTS, PageTable.of(spring.costs()));
+        }
+        PageTable old = PageTable.parse(page.get(SUMMARY));
+        PageTable measured = summary.table();
+        if (!measured.lines().isEmpty()) {
+            PageTable all = old.withEntriesOf(measured, Summary.KEY_COLUMNS).sorted(Summary.ORDER);
+            page.set(SUMMARY, Summary.inMarkdown(all));
             Files.createDirectories(docs.resolve("img"));
-            Files.writeString(docs.resolve(Summary.IMAGE), summary.chart().svg());
+            Files.writeString(docs.resolve(Summary.IMAGE), Summary.chart(all).svg());
+        }
+        page.save();
+        return old.entriesMissingIn(measured, Summary.KEY_COLUMNS);
+    }
+
+    /** The earlier machine and releases stay on the page as long as any of their figures do. */
+    private static void writeTransactions(PageText page, List<BenchResult> results, Summary summary)
+            throws IOException {
+        String earlier = page.get(TRANSACTIONS);
+        List<String> text = new ArrayList<>();
+        boolean keepsFigures = false;
+        for (DetailTables.Section section : new DetailTables(results, summary).sections()) {
+            String title = "### " + section.title() + "\n";
+            PageTable old = PageTable.parse(earlier.contains(title) ? earlier.substring(earlier.indexOf(title)) : "");
+            keepsFigures |=
+                    !old.entriesMissingIn(section.table(), section.keyColumns()).isEmpty();
+            List<String> table =
+                    old.withEntriesOf(section.table(), section.keyColumns()).inMarkdown();
+            if (!table.isEmpty()) {
+                text.add(title);
+                text.addAll(table);
+                text.add("");
+            }
+        }
+        List<Map<String, String>> machines = new ArrayList<>(keepsFigures ? List.of(machineIn(earlier)) : List.of());
+        results.forEach(result -> machines.add(result.machine()));
+        text.add(MACHINE + describe(machines));
+        page.set(TRANSACTIONS, text);
+    }
+
+    private static void writeCells(PageText page, Part part, PageTable measured) throws IOException {
+        if (!measured.lines().isEmpty()) {
+            page.set(part, PageTable.parse(page.get(part)).withCellsOf(measured).inMarkdown());
         }
     }
 
-    private void write(String beginning, List<String> lines, String ending) throws IOException {
-        if (lines.isEmpty()) {
-            return;
+    private static void writeCoordination(PageText page, List<BenchResult> results) throws IOException {
+        long tables = page.get(COORDINATION)
+                .lines()
+                .filter(line -> line.startsWith("| --- "))
+                .count();
+        if (results.size() < tables) {
+            throw new IOException("the " + tables + " tables of locks and the registry can only be replaced together:"
+                    + " give the results of both nemcon bench locks and nemcon bench registry");
         }
-        Path page = docs.resolve("performance.md");
-        String text = Files.readString(page);
-        int begin = text.indexOf(beginning);
-        int end = text.indexOf(ending);
-        if (begin < 0 || end < begin) {
-            throw new IOException(page + " has no place for figures: the lines " + beginning + " and " + ending);
+        List<String> text = new ArrayList<>();
+        for (BenchResult result : results) {
+            text.addAll(sideBySide(result.rows()));
+            text.addAll(List.of("", describe(List.of(result.settings())), ""));
         }
-        String figures = String.join("\n", lines).strip();
-        Files.writeString(
-                page, text.substring(0, begin + beginning.length()) + "\n\n" + figures + "\n\n" + text.substring(end));
+        text.add(MACHINE + describe(results.stream().map(BenchResult::machine).toList()));
+        page.set(COORDINATION, text);
     }
 
     /** Returns a table of median latencies with a column for each system, so that a line compares them. */
@@ -110,15 +145,28 @@ public record PerformancePage(Path docs) {
         return new FigureTable<>(columns, List.copyOf(lines.values())).inMarkdown();
     }
 
+    /** Reads the facts that {@link #describe} wrote about the machine. */
+    private static Map<String, String> machineIn(String text) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        text.lines()
+                .filter(line -> line.startsWith(MACHINE))
+                .flatMap(line -> Arrays.stream(
+                        line.substring(MACHINE.length(), line.length() - 1).split(", ")))
+                .map(fact -> fact.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .forEach(words -> facts.put(words[0], words[1]));
+        return facts;
+    }
+
     /** Returns one line for the facts of several results. Where they differ, it has all values. */
     private static String describe(List<Map<String, String>> ofResults) {
         Map<String, Set<String>> values = new LinkedHashMap<>();
         for (Map<String, String> facts : ofResults) {
             facts.forEach((name, value) ->
-                    values.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(value));
+                    values.computeIfAbsent(name, key -> new LinkedHashSet<>()).addAll(List.of(value.split(OR))));
         }
         return values.entrySet().stream()
-                .map(fact -> fact.getKey() + " " + String.join(" or ", fact.getValue()))
+                .map(fact -> fact.getKey() + " " + String.join(OR, fact.getValue()))
                 .collect(Collectors.joining(", ", "", "."));
     }
 }

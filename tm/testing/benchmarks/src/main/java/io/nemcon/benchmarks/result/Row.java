@@ -121,6 +121,10 @@ public record Row(
         return figures.containsKey(Figure.tps);
     }
 
+    boolean isOfSpring() {
+        return workload.startsWith(SpringWork.PREFIX);
+    }
+
     /** Whether transactions arrived at a fixed rate, so that systems are compared by latency. */
     boolean hasFixedRate() {
         return workload.startsWith("latency-");
@@ -158,10 +162,6 @@ public record Row(
         return switch (workload) {
             case "services-read" -> "Three services, of which two only read";
             case "services" -> "Three services, each with a PostgreSQL database";
-            case "local-one-read" -> "One read in one database";
-            case "local-ten-reads" -> "Ten reads in one database";
-            case "local-many-rows" -> "A read of 1,000 rows in one database";
-            case "local-one-write" -> "One write in one database";
             case "tm" -> "Two resources that do nothing";
             case "guarded" -> "Two PostgreSQL databases, under a lock and without";
             case "mysql" -> "Two MySQL databases";

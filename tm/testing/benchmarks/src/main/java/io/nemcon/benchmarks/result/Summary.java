@@ -1,27 +1,47 @@
 package io.nemcon.benchmarks.result;
 
 import io.nemcon.benchmarks.chart.RatioChart;
+import io.nemcon.core.text.Plurals;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The table and the chart for a reader who has to choose. The comparisons are fixed, whether Nemcon wins or loses. */
 final class Summary {
 
     static final String IMAGE = "img/bench-summary.svg";
 
+    /** A line is identified by the two systems that it compares. */
+    static final int KEY_COLUMNS = 2;
+
+    static final Comparator<Map<String, String>> ORDER = Comparator.comparingInt(Summary::position);
+
+    private static final String OURS = "Nemcon";
+    private static final String PEER = "compared with";
+    private static final String LOAD = "load";
+    private static final String RATIO = "ratio (spread)";
+    private static final String LOWER_IS_BETTER = ", lower is better";
+    private static final Pattern FIGURE = Pattern.compile("\\d+\\.\\d+");
+
     private static final String TITLE = "Nemcon compared with the alternatives";
     private static final String EMBEDDED = "nemcon-embedded";
     private static final String EMBEDDED_DECIDES = "nemcon-embedded-group";
     private static final String NODES = "nemcon-3nodes";
     private static final String NODES_DECIDE = "nemcon-3nodes-group";
+    private static final String STARTER = SpringSetup.ONE_DATABASE.toString();
 
     private record Peer(String system, String name) {}
 
     private static final Peer JOURNAL = new Peer("narayana-artemis", "Narayana, local journal");
     private static final Peer REPLICATED = new Peer("narayana-ha", "Narayana, replicated JDBC store");
+    private static final Peer PLAIN = new Peer(SpringSetup.PLAIN.toString(), "the same without the starter");
     private static final Peer SEATA_AT = new Peer("seata-at", "Seata AT, one server");
     private static final Peer SEATA_XA = new Peer("seata-xa", "Seata XA, one server");
     private static final Peer SEATA_AT_REPLICATED = new Peer("seata-at-ha", "Seata AT, replicated store");
@@ -50,11 +70,10 @@ final class Summary {
                     "undo-postgresql",
                     "nemcon-undo-group",
                     new Peer("local-commits", "two local commits, not atomic")),
-            new Comparison(
-                    "One read in one database",
-                    "local-one-read",
-                    EMBEDDED,
-                    new Peer("local-commits", "plain HikariCP")),
+            new Comparison("Spring Boot, one query in PostgreSQL", "spring-postgresql-query", STARTER, PLAIN),
+            new Comparison("Spring Boot, one update in PostgreSQL", "spring-postgresql-update", STARTER, PLAIN),
+            new Comparison("Spring Boot, one query in MySQL", "spring-mysql-query", STARTER, PLAIN),
+            new Comparison("Spring Boot, one update in MySQL", "spring-mysql-update", STARTER, PLAIN),
             new Comparison("Three services, three nodes", "services", NODES, SEATA_XA_REPLICATED),
             new Comparison("Three services, three nodes", "services", NODES, SEATA_AT_REPLICATED),
             new Comparison("Three services, three nodes", "services", NODES, SEATA_XA),
@@ -107,18 +126,25 @@ final class Summary {
                         peer.workload().equals(row.workload()) && peer.system().equals(row.system()));
     }
 
-    /** Returns no lines if the results have none of the comparisons. */
-    List<String> inMarkdown() {
-        if (lines.isEmpty()) {
-            return List.of();
-        }
+    /** Returns the comparisons that the results have. */
+    PageTable table() {
         List<FigureTable.Column<Line>> columns = List.of(
-                FigureTable.text("Nemcon", line -> line.comparison().name()),
-                FigureTable.text(
-                        "compared with", line -> line.comparison().peer().name()),
-                FigureTable.text("load", Line::load),
-                FigureTable.text("ratio (spread)", line -> line.join(Summary::cell)));
-        List<String> text = new ArrayList<>(new FigureTable<>(columns, lines).inMarkdown());
+                FigureTable.text(OURS, line -> line.comparison().name()),
+                FigureTable.text(PEER, line -> line.comparison().peer().name()),
+                FigureTable.text(LOAD, Line::load),
+                FigureTable.text(RATIO, line -> line.join(Summary::cell)));
+        return PageTable.of(new FigureTable<>(columns, lines));
+    }
+
+    private static int position(Map<String, String> line) {
+        return (int) COMPARISONS.stream()
+                .takeWhile(comparison -> !(comparison.name().equals(line.get(OURS))
+                        && comparison.peer().name().equals(line.get(PEER))))
+                .count();
+    }
+
+    static List<String> inMarkdown(PageTable table) {
+        List<String> text = new ArrayList<>(table.inMarkdown());
         text.addAll(List.of(
                 "",
                 "A ratio is Nemcon's throughput, or its median latency, divided by the other system's in the same round.",
@@ -133,26 +159,44 @@ final class Summary {
 
     private static String cell(PairedRatio ratio) {
         return (ratio.isLoss() ? "*" + ratio + "*" : ratio.toString())
-                + (ratio.ours().hasFixedRate() ? ", lower is better" : "");
+                + (ratio.ours().hasFixedRate() ? LOWER_IS_BETTER : "");
     }
 
-    RatioChart chart() {
+    /** Draws the table and not the results, because the table may also have earlier figures. */
+    static RatioChart chart(PageTable table) {
         return new RatioChart(
                 TITLE,
                 "Nemcon is faster to the right of 1, so latency is drawn inverted. Lines show the spread of the rounds.",
-                lines.stream()
-                        .map(line -> new RatioChart.Group(
-                                line.comparison().name(),
-                                "compared with " + line.comparison().peer().name(),
-                                line.ratios().stream().map(Summary::bar).toList()))
+                table.lines().stream().map(Summary::bars).toList());
+    }
+
+    private static RatioChart.Group bars(Map<String, String> line) {
+        String[] loads =
+                line.getOrDefault(LOAD, "").replaceFirst(" threads?$", "").split(" / ");
+        String[] cells = line.getOrDefault(RATIO, "").split(" / ");
+        return new RatioChart.Group(
+                line.getOrDefault(OURS, ""),
+                "compared with " + line.get(PEER),
+                IntStream.range(0, cells.length)
+                        .mapToObj(i -> bar(loads[i], cells[i]))
                         .toList());
     }
 
-    private static RatioChart.Bar bar(PairedRatio ratio) {
-        String median = String.format(Locale.ROOT, "%.2f", ratio.median());
-        return ratio.ours().hasFixedRate()
+    /** A cell has the median and the two ends of the spread, or only the ratio of a single round. */
+    private static RatioChart.Bar bar(String load, String cell) {
+        List<String> figures =
+                FIGURE.matcher(cell).results().map(MatchResult::group).toList();
+        DoubleSummaryStatistics spread =
+                figures.stream().mapToDouble(Double::parseDouble).summaryStatistics();
+        double median = Double.parseDouble(figures.get(0));
+        return cell.endsWith(LOWER_IS_BETTER)
                 ? new RatioChart.Bar(
-                        "fixed rate", 1 / ratio.median(), 1 / ratio.high(), 1 / ratio.low(), "latency " + median)
-                : new RatioChart.Bar(ratio.ours().describeThreads(), ratio.median(), ratio.low(), ratio.high(), median);
+                        "fixed rate", 1 / median, 1 / spread.getMax(), 1 / spread.getMin(), "latency " + figures.get(0))
+                : new RatioChart.Bar(
+                        Plurals.count(Integer.parseInt(load), "thread"),
+                        median,
+                        spread.getMin(),
+                        spread.getMax(),
+                        figures.get(0));
     }
 }

@@ -3,11 +3,14 @@ package io.nemcon.benchmarks.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.benchmarks.result.PageText.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,10 +39,82 @@ class PerformancePageTest {
                         forces));
     }
 
+    private Path pageWith(String transactions) throws IOException {
+        String emptyParts = Stream.of(
+                        PerformancePage.SUMMARY,
+                        PerformancePage.STARTER_THROUGHPUT,
+                        PerformancePage.STARTER_COSTS,
+                        PerformancePage.COORDINATION)
+                .map(part -> part.begin() + part.end())
+                .collect(Collectors.joining("\n"));
+        Part part = PerformancePage.TRANSACTIONS;
+        return Files.writeString(
+                docs.resolve("performance.md"),
+                String.join("\n", "Before", emptyParts, part.begin(), transactions, part.end(), "After\n"));
+    }
+
+    private List<String> report(Map<String, String> machine, Row... rounds) throws IOException {
+        return new PerformancePage(docs).write(List.of(BenchResult.ofRounds(List.of(rounds), null, machine, Map.of())));
+    }
+
+    private static Row turn(String workload, String system, double tps) {
+        return new Row(workload, system, 1, Map.of(Figure.tps, tps));
+    }
+
+    @Test
+    void figuresWithoutANewResultStayInTheTablesAndInTheChart() throws IOException {
+        Path page = pageWith("");
+        report(
+                MACHINE,
+                turn("tm", "nemcon-embedded", 120),
+                turn("tm", "narayana-artemis", 100),
+                turn("mysql", "nemcon-embedded", 77),
+                turn("mysql", "narayana-artemis", 100),
+                turn("mysql", "atomikos", 55));
+
+        List<String> kept =
+                report(Map.of("cores", "4"), turn("tm", "nemcon-embedded", 150), turn("tm", "narayana-artemis", 100));
+
+        assertThat(kept).containsExactly("MySQL, embedded ledger decides; Narayana, local journal");
+        assertThat(page)
+                .content()
+                .contains("*0.77*", "1.50", " 77 |", " 55 |", " 150 |", "cores 2 or 4.")
+                .doesNotContain("1.20", " 120 |");
+        assertThat(docs.resolve(Summary.IMAGE)).content().contains(">0.77<", ">1.50<");
+    }
+
+    @Test
+    void theStarterIsMeasuredOnOneDatabaseAtATimeAndShownInOneTable() throws IOException {
+        Path page = pageWith("");
+
+        report(
+                MACHINE,
+                turn("spring-postgresql-jpa-load", "plain", 100),
+                turn("spring-postgresql-jpa-load", "nemcon-one", 90),
+                turn("spring-postgresql-jpa-load", "nemcon-two", 80));
+        report(MACHINE, turn("spring-mysql-jpa-load", "plain", 100), turn("spring-mysql-jpa-load", "nemcon-one", 110));
+
+        assertThat(page).content().containsPattern("JPA loads an entity \\| +0.90 / 0.80 \\| +1.10 / - \\|");
+    }
+
+    @Test
+    void theManualsPageTakesASingleResultButNotHalfOfTheLocksAndTheRegistry() throws IOException {
+        Path page = Files.copy(Path.of("../../../docs/reference/performance.md"), docs.resolve("performance.md"));
+        List<String> aboutSeata = Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith("| Three services") && line.contains("Seata"))
+                .map(line -> line.replaceAll(" +", " "))
+                .toList();
+
+        report(MACHINE, turn("spring-mysql-query", "plain", 100), turn("spring-mysql-query", "nemcon-one", 110));
+
+        assertThat(Files.readString(page).replaceAll(" +", " ")).contains(aboutSeata);
+        assertThatThrownBy(() -> report(MACHINE, new Row("lock-handover", "etcd", 1, Map.of(Figure.p50Ms, 1.0))))
+                .hasMessageContaining("can only be replaced together");
+    }
+
     @Test
     void reportWritesFiguresAndChartAndKeepsSurroundingText() throws IOException {
-        Path page = docs.resolve("performance.md");
-        Files.writeString(page, "Before\n" + PerformancePage.BEGIN + "\nold\n" + PerformancePage.END + "\nAfter\n");
+        Path page = pageWith("old");
 
         new PerformancePage(docs)
                 .write(List.of(
@@ -57,7 +132,7 @@ class PerformancePageTest {
         assertThat(page)
                 .content()
                 .startsWith("Before\n")
-                .endsWith(PerformancePage.END + "\nAfter\n")
+                .endsWith(PerformancePage.TRANSACTIONS.end() + "\nAfter\n")
                 .doesNotContain("old")
                 .containsPattern("nemcon-embedded +\\| +1,200 \\|")
                 .containsOnlyOnce("cores 2.")
@@ -68,12 +143,7 @@ class PerformancePageTest {
 
     @Test
     void theSummaryPairsTheRoundsAndMarksALoss() throws IOException {
-        Path page = Files.writeString(
-                docs.resolve("performance.md"),
-                PerformancePage.SUMMARY_BEGIN
-                        + PerformancePage.SUMMARY_END
-                        + PerformancePage.BEGIN
-                        + PerformancePage.END);
+        Path page = pageWith("");
         List<Row> rounds = List.of(
                 row("nemcon-embedded", 90, 0, 0),
                 row("narayana-artemis", 100, 0, 0),
@@ -89,12 +159,12 @@ class PerformancePageTest {
         assertThat(page)
                 .content()
                 .containsSubsequence(
-                        "| 0.50, lower is better", "*0.90 (0.80-1.50)*", PerformancePage.SUMMARY_END, "### Latency");
+                        "| 0.50, lower is better", "*0.90 (0.80-1.50)*", PerformancePage.SUMMARY.end(), "### Latency");
     }
 
     @Test
     void aThroughputThatTheSummaryGivesAsARatioIsNotRepeated() throws IOException {
-        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        Path page = pageWith("");
         List<Row> rounds = List.of(
                 row("nemcon-embedded", 1_200, 0, 0), row("narayana-artemis", 1_000, 0, 0), row("atomikos", 700, 0, 0));
 
@@ -109,7 +179,7 @@ class PerformancePageTest {
 
     @Test
     void aResultWithoutRoundsAndTimersIsStillReported() throws IOException {
-        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        Path page = pageWith("");
         String json = "{'rows':[{'workload':'tm','system':'nemcon-embedded','threads':1,'tps':300},"
                 + "{'workload':'tm','system':'narayana-artemis','threads':1,'tps':200}],"
                 + "'crashes':[{'system':'atomikos','disk':'log kept','inDoubt':1,'emptyMs':5,'left':0,'surplus':0}]}";
@@ -121,7 +191,7 @@ class PerformancePageTest {
 
     @Test
     void reportIncludes99thPercentileAndFailoverTable() throws IOException {
-        Path page = Files.writeString(docs.resolve("performance.md"), PerformancePage.BEGIN + PerformancePage.END);
+        Path page = pageWith("");
         Row transfers = new Row("pg", "narayana", 8, Map.of(Figure.tps, 1_000.0, Figure.p99Ms, 12.3));
         FailoverRow kills = FailoverRow.of(
                 "nemcon-3nodes",
@@ -150,23 +220,12 @@ class PerformancePageTest {
                 List.of(new MemoryRow("locks", 100_000, "zookeeper", 64.25)),
                 Map.of(),
                 Map.of());
-        Path page = docs.resolve("performance.md");
-        Files.writeString(
-                page,
-                String.join(
-                        "\n",
-                        PerformancePage.COORDINATION_BEGIN,
-                        "Not measured yet.",
-                        PerformancePage.COORDINATION_END,
-                        PerformancePage.BEGIN,
-                        "older figures",
-                        PerformancePage.END));
+        Path page = pageWith("older figures");
 
         new PerformancePage(docs).write(List.of(locks));
 
         assertThat(page)
                 .content()
-                .doesNotContain("Not measured yet")
                 .contains("older figures")
                 .containsPattern("to the next grant; 16 threads \\| +0.50 \\|");
     }
