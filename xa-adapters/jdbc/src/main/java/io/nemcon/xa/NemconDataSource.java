@@ -11,6 +11,8 @@ import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.failover.CounterSteps;
+import io.nemcon.xa.handle.CoordinatedSetting;
+import io.nemcon.xa.handle.KeptTimeouts;
 import io.nemcon.xa.handle.WatchedConnections;
 import io.nemcon.xa.local.LocalDatabase;
 import io.nemcon.xa.spi.AdaptedDatabase;
@@ -187,9 +189,10 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     private WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         timeouts.set(borrowed, context.millisLeft());
+        CoordinatedSetting further = timeouts.forCoordination(borrowed, context::millisLeft);
         WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
         if (branch instanceof TwoPhaseBranch limited) {
-            limited.setWhenCoordinated(timeouts.forCoordination(borrowed, context::millisLeft));
+            limited.setWhenCoordinated(further);
         }
         admission.observe(branch, id, borrowed.connection());
         statements.apply(branch, context, borrowed.connection());
@@ -245,13 +248,14 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         if (enlister.inTransaction()) { // The enlister keeps the caller, an id generator, out on purpose.
             return handOver(borrowed);
         }
-        Connection physical = borrowed.unwrap(Connection.class);
-        return watched.watch(handOver(borrowed), () -> timeouts.beforeUnseenWork(physical));
+        database.useAlone(borrowed);
+        KeptTimeouts kept = timeouts.keepForStatementsAlone(borrowed);
+        return watched.watch(pool.handOver(borrowed), kept);
     }
 
     private Connection handOver(Connection connection) throws SQLException {
         database.useAlone(connection);
-        timeouts.beforeUseAlone(connection);
+        timeouts.remove(connection);
         return pool.handOver(connection);
     }
 

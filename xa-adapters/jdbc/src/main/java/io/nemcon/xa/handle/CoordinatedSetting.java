@@ -18,13 +18,20 @@ public final class CoordinatedSetting {
     }
 
     private final Action action;
+    private final boolean forDriverAccess;
     private volatile boolean needed;
     private volatile boolean applied;
     private volatile boolean mayStream;
     private volatile boolean unwrapped;
 
-    public CoordinatedSetting(Action action) {
+    /** @param forDriverAccess whether it is needed too once the application can use the driver unobserved */
+    public CoordinatedSetting(Action action, boolean forDriverAccess) {
         this.action = action;
+        this.forDriverAccess = forDriverAccess;
+    }
+
+    boolean isForDriverAccess() {
+        return forDriverAccess;
     }
 
     /** Notes that the transaction is coordinated. Returns whether the setting still has to be applied. */

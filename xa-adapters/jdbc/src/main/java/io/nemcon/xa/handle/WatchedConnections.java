@@ -23,11 +23,6 @@ public final class WatchedConnections {
         Object run(Connection connection, BranchWork work) throws SQLException;
     }
 
-    /** Changes the settings of a connection's session. */
-    public interface Preparation {
-        void run() throws SQLException;
-    }
-
     /** The work of such a transaction. */
     public interface BranchWork {
         @Nullable
@@ -50,17 +45,11 @@ public final class WatchedConnections {
         this.schemaChanges = schemaChanges;
     }
 
-    /**
-     * Returns the connection for the application.
-     *
-     * @param beforeUnseenWork called before the application gets an object of the driver, or begins a transaction of its own, in
-     *     which it may get one
-     */
-    public Connection watch(Connection connection, Preparation beforeUnseenWork) {
+    /** Returns the connection for the application. */
+    public Connection watch(Connection connection, KeptTimeouts timeouts) {
         return WatchedObject.connection(
                 connection,
-                new WatchedSession(
-                        connection, resource.value(), enlister, guard, this::read, schemaChanges, beforeUnseenWork));
+                new WatchedSession(connection, resource.value(), enlister, guard, this::read, schemaChanges, timeouts));
     }
 
     private SqlText read(String sql, Connection connection) throws SQLException {

@@ -4,7 +4,6 @@ import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.handle.WatchedConnections.Guard;
-import io.nemcon.xa.handle.WatchedConnections.Preparation;
 import io.nemcon.xa.text.SqlText;
 import io.nemcon.xa.text.Tokens;
 import java.sql.BatchUpdateException;
@@ -14,6 +13,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class WatchedSession {
     private final Guard guard;
     private final Reader reader;
     private final Consumer<SqlText> schemaChanges;
-    private final Preparation beforeUnseenWork;
+    private final KeptTimeouts timeouts;
 
     private boolean begunBySql;
     private boolean autoCommitOffBySql;
@@ -43,20 +43,20 @@ final class WatchedSession {
             Guard guard,
             Reader reader,
             Consumer<SqlText> schemaChanges,
-            Preparation beforeUnseenWork) {
+            KeptTimeouts timeouts) {
         this.connection = connection;
         this.resource = resource;
         this.enlister = enlister;
         this.guard = guard;
         this.reader = reader;
         this.schemaChanges = schemaChanges;
-        this.beforeUnseenWork = beforeUnseenWork;
+        this.timeouts = timeouts;
     }
 
-    /** See {@link WatchedConnections#watch}. A connection that was closed may be another thread's by now. */
+    /** See {@link KeptTimeouts#remove}. A connection that was closed may be another thread's by now. */
     void beforeUnseenWork() throws SQLException {
         if (!connection.isClosed() && !isInOwnTransaction()) {
-            beforeUnseenWork.run();
+            timeouts.remove();
         }
     }
 
@@ -73,11 +73,19 @@ final class WatchedSession {
             SqlText text = sql.isEmpty() ? SqlText.NONE : reader.read(sql, connection);
             change = change == null && text.changesRows() ? text : change;
             texts.add(text);
-            if (beginsTransaction(text.statements().get(0))) {
-                beforeUnseenWork();
+            for (SqlText part : text.statements()) {
+                if (beginsTransaction(part) || mayChangeTimeoutsOrCommitMode(part)) {
+                    beforeUnseenWork();
+                }
             }
         }
-        Object result = change == null ? call.run() : write(statement, texts, change, call);
+        Object result;
+        timeouts.beforeStatement(statement);
+        try {
+            result = change == null ? call.run() : write(statement, texts, change, call);
+        } finally {
+            timeouts.afterStatement();
+        }
         for (SqlText text : texts) {
             text.statements().forEach(this::afterStatement);
         }
@@ -155,6 +163,14 @@ final class WatchedSession {
         if (name < setting.size()) {
             autoCommitOffBySql = setting.isAny(setting.skip(name + 1, "=", ":=", "to"), "0", "off", "false");
         }
+    }
+
+    private static boolean mayChangeTimeoutsOrCommitMode(SqlText statement) {
+        if (!statement.beginsWith("set")) {
+            return statement.beginsWith("reset") || statement.beginsWith("discard");
+        }
+        String sql = statement.sql().toLowerCase(Locale.ROOT);
+        return sql.contains("timeout") || sql.contains("autocommit");
     }
 
     /** Whether the statement begins a transaction although JDBC's auto-commit mode is on. */

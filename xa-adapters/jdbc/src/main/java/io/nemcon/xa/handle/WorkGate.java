@@ -215,6 +215,9 @@ public final class WorkGate {
     void unwrapped() {
         earlyEnd.keepConnection();
         if (setting != null) {
+            if (setting.isForDriverAccess() && !running.isSealed()) {
+                onCoordinated(true);
+            }
             setting.onUnwrapped();
         }
         listener.unwrapped();

@@ -78,6 +78,9 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     private final Decisions decisions;
     private final RepeatedChecks servers;
 
+    /** Whether the pool tests its connections with a query, which must not open a transaction. */
+    private volatile boolean poolRunsQueries;
+
     private LocalDatabase(
             AdapterSettings settings,
             SharedConnection connection,
@@ -201,14 +204,14 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     @Override
     public void configure(HikariConfig pool) {
-        pool.setAutoCommit(false);
+        pool.setAutoCommit(true);
+        poolRunsQueries = pool.getConnectionTestQuery() != null;
         KeepOnUnsupported.applyTo(pool);
         PrimaryDataSource.configure(pool, settings);
     }
 
-    /** Only a branch switches auto-commit off, so that a connection which is used alone needs no switch. */
     @Override
-    public boolean configureForApplicationPool() {
+    public boolean takesEitherCommitMode() {
         return true;
     }
 
@@ -226,7 +229,8 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     private WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         Connection own = borrowed.connection();
         if (own.getAutoCommit()) {
-            own.setAutoCommit(false);
+            // Past the pool, so that a pool of Nemcon's leaves auto-commit off for the next branch.
+            (poolRunsQueries ? own : own.unwrap(Connection.class)).setAutoCommit(false);
         }
         Session session = sessions == null ? null : sessions.of(own);
         WatchedLocalWork work = new WatchedLocalWork(

@@ -5,6 +5,7 @@ import io.nemcon.xa.spi.ConnectionPool;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pool of the application, which lends a connection for each branch and gets it back as it was. Nemcon neither
@@ -16,7 +17,10 @@ public final class ApplicationPool implements ConnectionPool {
     private final ApplicationSource lender;
 
     private final AdaptedDatabase database;
-    private final boolean autoCommit;
+
+    /** Null if a connection keeps the mode that it has. */
+    private final @Nullable Boolean autoCommit;
+
     private final int maximumSize;
     private volatile boolean closed;
 
@@ -25,7 +29,7 @@ public final class ApplicationPool implements ConnectionPool {
         this.lender = lender;
 
         this.database = database;
-        this.autoCommit = database.configureForApplicationPool();
+        this.autoCommit = database.takesEitherCommitMode() ? null : database.configureForApplicationPool();
         this.maximumSize = maximumSize;
     }
 

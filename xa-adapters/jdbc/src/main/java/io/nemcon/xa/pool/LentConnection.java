@@ -67,12 +67,16 @@ final class LentConnection extends DelegatingConnection {
         }
     }
 
-    /** Sets the auto-commit mode. Ends the transaction that the pool's validation query may have left open. */
-    void start(boolean autoCommit) throws SQLException {
-        if (!autoCommitBefore) {
+    /**
+     * Sets the auto-commit mode. Ends the transaction that the pool's validation query may have left open.
+     *
+     * @param autoCommit null if either mode will do
+     */
+    void start(@Nullable Boolean autoCommit) throws SQLException {
+        if (!autoCommitBefore && (autoCommit != null || loan.mayHaveOpenTransaction())) {
             physical.setAutoCommit(true);
         }
-        if (!autoCommit) {
+        if (Boolean.FALSE.equals(autoCommit)) {
             physical.setAutoCommit(false);
         }
     }
@@ -85,7 +89,7 @@ final class LentConnection extends DelegatingConnection {
 
     /** Returns the pool's own connection in auto-commit mode. Whoever closes that gives it back. */
     Connection handOver() throws SQLException {
-        restore();
+        restore(true);
         if (!autoCommitBefore) {
             pooled.setAutoCommit(true);
         }
@@ -122,7 +126,11 @@ final class LentConnection extends DelegatingConnection {
         if (pooled.isClosed()) {
             throw new SQLException("the pool has closed the connection, or has taken it back", "08003");
         }
-        delegate().commit();
+        if (autoCommitBefore || branchOf == null) {
+            delegate().commit();
+        } else {
+            loan.commitWithoutAutoCommit(delegate());
+        }
     }
 
     @Override
@@ -156,7 +164,7 @@ final class LentConnection extends DelegatingConnection {
             return;
         }
         try {
-            restore();
+            restore(autoCommitBefore);
             if (branchOf != null && !autoCommitBefore) {
                 loan.beforeReturnWithoutAutoCommit();
             }
@@ -168,12 +176,12 @@ final class LentConnection extends DelegatingConnection {
         pooled.close();
     }
 
-    private void restore() throws SQLException {
+    private void restore(boolean autoCommit) throws SQLException {
         if (branchOf != null) {
             branchOf.cleanSession(this);
         }
-        if (physical.getAutoCommit() != autoCommitBefore) {
-            physical.setAutoCommit(autoCommitBefore);
+        if (physical.getAutoCommit() != autoCommit) {
+            physical.setAutoCommit(autoCommit);
         }
         if (readOnlyBefore != null) {
             pinned.setReadOnly(readOnlyBefore);

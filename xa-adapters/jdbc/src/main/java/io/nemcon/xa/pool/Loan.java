@@ -39,6 +39,16 @@ abstract class Loan {
         return pooled.isReadOnly();
     }
 
+    /** Whether a query of the pool's may have opened a transaction, if the connection does not auto-commit. */
+    boolean mayHaveOpenTransaction() {
+        return true;
+    }
+
+    /** Commits a branch on a connection of a pool whose connections do not auto-commit. */
+    void commitWithoutAutoCommit(Connection physical) throws SQLException {
+        physical.commit();
+    }
+
     /** Called before the connection goes back to the pool, or on to the application. */
     void end() throws SQLException {}
 
@@ -70,6 +80,7 @@ abstract class Loan {
     private static final class OfHikari extends Loan {
         private final HikariDataSource pool;
         private final Connection pooled;
+        private boolean poolHasSeenCommit;
 
         OfHikari(HikariDataSource pool, Connection pooled) {
             this.pool = pool;
@@ -82,10 +93,23 @@ abstract class Loan {
             return pool.isReadOnly();
         }
 
-        /** HikariCP has not seen the commit. It would roll back by itself, and keep the connection even if that fails. */
+        @Override
+        boolean mayHaveOpenTransaction() {
+            return pool.getConnectionTestQuery() != null || pool.getConnectionInitSql() != null;
+        }
+
+        @Override
+        void commitWithoutAutoCommit(Connection physical) throws SQLException {
+            pooled.commit();
+            poolHasSeenCommit = true;
+        }
+
+        /** Unless HikariCP has seen a commit it would roll back by itself, and keep the connection even if that fails. */
         @Override
         void beforeReturnWithoutAutoCommit() throws SQLException {
-            pooled.rollback();
+            if (!poolHasSeenCommit) {
+                pooled.rollback();
+            }
         }
 
         @Override

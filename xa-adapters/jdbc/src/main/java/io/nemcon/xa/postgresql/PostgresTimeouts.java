@@ -109,7 +109,7 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
     private boolean areAccepted(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("select pg_catalog.set_config(name, value, true) from "
-                    + settings(TimeoutPolicy.limitSeconds(0), true) + " where " + IS_LOOSER);
+                    + settings(TimeoutPolicy.limitSeconds(0), Reach.STATEMENTS) + " where " + IS_LOOSER);
             return true;
         } catch (SQLException refused) {
             if (connection.isClosed()) {
@@ -121,12 +121,11 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
 
     /** The process id is compared each time, because the URL may have come to lead to a pooler. */
     @Override
-    public @Nullable Statements statements(Connection connection, int limitSeconds, boolean evenIfReachable)
-            throws SQLException {
+    public @Nullable Statements statements(Connection connection, int limitSeconds, Reach reach) throws SQLException {
         if (!isSettable()) {
             return null;
         }
-        String rows = " from " + settings(limitSeconds, evenIfReachable) + " where " + Pooler.PID + " = "
+        String rows = " from " + settings(limitSeconds, reach) + " where " + Pooler.PID + " = "
                 + connection.unwrap(PGConnection.class).getBackendPID() + " and ";
         return new Statements(
                 "select pg_catalog.set_config(" + SAVED + ", pg_catalog.current_setting(name), false),"
@@ -134,6 +133,11 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
                 "select pg_catalog.set_config(name, pg_catalog.current_setting(" + SAVED + "), false)" + rows + CURRENT
                         + " = value::interval and pg_catalog.current_setting(" + SAVED + ", true) <> ''",
                 true);
+    }
+
+    @Override
+    public boolean limitsStatements() {
+        return isSettable();
     }
 
     private boolean isSettable() {
@@ -163,7 +167,7 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
     }
 
     /** Each value is written as the server shows that setting: with a unit, or for TCP without one. */
-    private String settings(int limitSeconds, boolean evenIfReachable) {
+    private String settings(int limitSeconds, Reach reach) {
         int unreachableSeconds = Math.max(
                 UNREACHABLE_SECONDS_MIN, TimeoutPolicy.timeoutSeconds(limitSeconds) / UNREACHABLE_PARTS_OF_TIMEOUT);
         return "(values ('tcp_keepalives_idle', '" + (UNREACHABLE_SECONDS_MIN - PROBES * PROBE_INTERVAL_SECONDS)
@@ -173,10 +177,10 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
                 + (support == Support.FULL
                         ? ", ('client_connection_check_interval', '" + PROBE_INTERVAL_SECONDS + "s')"
                         : "")
-                + (evenIfReachable
-                        ? ", ('idle_in_transaction_session_timeout', '" + limitSeconds + "s'), ('statement_timeout', '"
-                                + limitSeconds + "s')"
+                + (reach != Reach.UNREACHABLE_CLIENTS
+                        ? ", ('idle_in_transaction_session_timeout', '" + limitSeconds + "s')"
                         : "")
+                + (reach == Reach.STATEMENTS ? ", ('statement_timeout', '" + limitSeconds + "s')" : "")
                 + ") wanted (name, value)";
     }
 

@@ -33,6 +33,14 @@ public interface AdaptedDatabase {
         return wanted.isAutoCommit();
     }
 
+    /**
+     * Whether a borrowed connection may keep the auto-commit mode that it has, because {@link #begin} and {@link
+     * #useAlone} switch that if necessary.
+     */
+    default boolean takesEitherCommitMode() {
+        return false;
+    }
+
     /** Removes what a branch has left in the session, before its connection goes back to a pool of the application. */
     default void cleanSession(Connection connection) throws SQLException {}
 

@@ -9,7 +9,8 @@ import java.sql.SQLException;
 
 /**
  * A pool of Nemcon's. An application may unwrap its data source and take connections from the pool itself, so those
- * come without the timeouts that a transaction has left on them. Not final, because Spring makes proxies of it.
+ * come without the timeouts and the commit mode that a transaction has left on them.
+ * Not final, because Spring makes proxies of it.
  */
 public class ResettingPool extends HikariDataSource implements Connecting.Opening<Connection> {
 
@@ -33,7 +34,10 @@ public class ResettingPool extends HikariDataSource implements Connecting.Openin
         for (int left = getMaximumPoolSize(); ; left--) {
             Connection connection = open();
             try {
-                SessionTimeouts.reset(connection);
+                SessionTimeouts.remove(connection);
+                if (isAutoCommit() && !connection.getAutoCommit()) {
+                    connection.setAutoCommit(true);
+                }
                 return connection;
             } catch (SQLException broken) {
                 evictConnection(connection);

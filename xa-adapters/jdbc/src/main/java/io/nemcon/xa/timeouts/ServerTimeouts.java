@@ -4,10 +4,13 @@ import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.CoordinatedSetting;
+import io.nemcon.xa.handle.KeptTimeouts;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.DatabaseAdapter;
+import io.nemcon.xa.timeouts.SessionTimeouts.Timeouts;
+import io.nemcon.xa.timeouts.TimeoutDialect.Reach;
 import io.nemcon.xa.timeouts.TimeoutDialect.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  * holds a row. Prepared branches survive the end of their connection. Thread-safe.
  *
  * <p>The timeouts stay on a pooled connection between transactions, so a transaction like the one before it sends no
- * statement for them. Those that end a silent client are reset before the application uses the connection outside of a
- * transaction. A pool that Nemcon borrows from has users that it does not see, so it keeps only those that end
- * unreachable clients. A coordinated transaction gets the others too, for as long as it has the connection.
+ * statement for them. They also stay for the application's statements in auto-commit mode, except for a limit on the
+ * time of a statement. A connection that serves such statements gets that limit only for a coordinated transaction, or
+ * else it would have to be set and reset in turns.
+ *
+ * <p>A pool that Nemcon borrows from has users that it does not see, so it keeps only the timeouts that end unreachable
+ * clients. A coordinated transaction gets the others too, for as long as it has the connection.
  */
 public final class ServerTimeouts {
 
@@ -38,13 +44,13 @@ public final class ServerTimeouts {
     private final @Nullable TimeoutDialect dialect;
 
     private final boolean ownPool;
-    private final boolean evenIfReachable;
+    private final boolean alwaysAll;
     private final int answerTimeoutMs;
 
     private ServerTimeouts(@Nullable TimeoutDialect dialect, AdapterSettings settings, boolean ownPool) {
         this.dialect = dialect;
         this.ownPool = ownPool;
-        this.evenIfReachable = ownPool || TimeoutPolicy.of(settings) == TimeoutPolicy.ALL;
+        this.alwaysAll = TimeoutPolicy.of(settings) == TimeoutPolicy.ALL;
         this.answerTimeoutMs = (int) Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE);
     }
 
@@ -63,7 +69,7 @@ public final class ServerTimeouts {
         if (!(LocalDialect.of(connection) instanceof TimeoutDialect.Provider provider)) {
             return null;
         }
-        SessionTimeouts.reset(connection); // Another data source may have used it.
+        SessionTimeouts.remove(connection); // Another data source may have used it.
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(true);
         TimeoutDialect dialect = provider.timeoutDialect(connection, byAdapter);
@@ -104,34 +110,61 @@ public final class ServerTimeouts {
             borrowed.discard();
             throw e;
         }
-        if (evenIfReachable && !ownPool) {
-            borrowed.beforeGivingBack(SessionTimeouts::reset);
+        if (alwaysAll && !ownPool) {
+            borrowed.beforeGivingBack(SessionTimeouts::remove);
         }
     }
 
     private void set(TimeoutDialect server, Connection pooled, int wantedSeconds) throws SQLException {
+        SessionTimeouts session = SessionTimeouts.of(pooled);
+        session.idleWatch().stop();
         if (wantedSeconds == TimeoutPolicy.UNLIMITED) {
-            SessionTimeouts.reset(pooled);
+            session.reset(pooled);
             return;
         }
         int limitSeconds = ownPool && server.closesIdleConnections()
                 ? Math.max(wantedSeconds, IDLE_LIMIT_MIN_SECONDS)
                 : wantedSeconds;
-        if (SessionTimeouts.areSet(pooled, limitSeconds, evenIfReachable)) {
+        set(server, pooled, limitSeconds, reachAtBegin(server, session));
+    }
+
+    private Reach reachAtBegin(TimeoutDialect server, SessionTimeouts session) {
+        if (!ownPool && !alwaysAll) {
+            return Reach.UNREACHABLE_CLIENTS;
+        }
+        return server.limitsStatements() && (alwaysAll || !session.servesStatementsAlone())
+                ? Reach.STATEMENTS
+                : Reach.IDLE_TRANSACTIONS;
+    }
+
+    private void set(TimeoutDialect server, Connection pooled, int limitSeconds, Reach reach) throws SQLException {
+        SessionTimeouts session = SessionTimeouts.of(pooled);
+        Timeouts now = session.applied();
+        if (now != null && now.limitSeconds() == limitSeconds && now.reach() == reach) {
             return;
         }
-        Statements statements = server.statements(pooled, limitSeconds, evenIfReachable);
+        Statements statements = server.statements(pooled, limitSeconds, reach);
         if (statements != null) {
-            SessionTimeouts.set(pooled, statements, limitSeconds, evenIfReachable, answerTimeoutMs);
+            session.set(pooled, new Timeouts(limitSeconds, reach, statements, answerTimeoutMs));
         }
     }
 
     /** Returns what a coordinated transaction needs beyond {@link #set}; null if there is nothing. */
-    public @Nullable CoordinatedSetting forCoordination(BorrowedConnection borrowed, LongSupplier millisLeft) {
+    public @Nullable CoordinatedSetting forCoordination(BorrowedConnection borrowed, LongSupplier millisLeft)
+            throws SQLException {
         TimeoutDialect server = dialect;
-        return server == null || evenIfReachable
-                ? null
-                : new CoordinatedSetting(() -> setInTransaction(server, borrowed, millisLeft.getAsLong()));
+        if (server == null || alwaysAll || (ownPool && !server.limitsStatements())) {
+            return null;
+        }
+        SessionTimeouts session = SessionTimeouts.of(borrowed.connection());
+        if (ownPool && !session.servesStatementsAlone()) {
+            return null;
+        }
+        CoordinatedSetting.Action action = () -> {
+            session.setServesStatementsAlone(false);
+            setInTransaction(server, borrowed, millisLeft.getAsLong());
+        };
+        return new CoordinatedSetting(action, ownPool);
     }
 
     private void setInTransaction(TimeoutDialect server, BorrowedConnection borrowed, long millisLeft)
@@ -143,28 +176,41 @@ public final class ServerTimeouts {
         }
         if (server instanceof TimeoutDialect.OfTransaction local) {
             local.setForTransaction(DriverConnections.unwrapFully(pooled), millisLeft);
-            return;
-        }
-        Statements statements = server.statements(pooled, limitSeconds, true);
-        if (statements != null) {
-            borrowed.beforeGivingBack(SessionTimeouts::reset);
-            SessionTimeouts.set(pooled, statements, limitSeconds, true, answerTimeoutMs);
+        } else {
+            borrowed.beforeGivingBack(SessionTimeouts::remove);
+            set(server, pooled, limitSeconds, Reach.IDLE_TRANSACTIONS);
         }
     }
 
-    /** Restores those of the session's own settings that ordinary statements outside of transactions could notice. */
-    public void beforeUseAlone(Connection pooled) throws SQLException {
-        if (SessionTimeouts.endSilentClient(pooled)) {
-            SessionTimeouts.reset(pooled);
+    /** Restores the session's own settings, for work outside of transactions that is not watched. */
+    public void remove(Connection pooled) throws SQLException {
+        SessionTimeouts session = SessionTimeouts.of(pooled);
+        Timeouts now = session.applied();
+        if (now != null && now.reach() != Reach.UNREACHABLE_CLIENTS) {
+            SessionTimeouts.remove(pooled);
         }
     }
 
     /**
-     * Restores all of them, before the application works with the driver itself. The timeouts for unreachable clients
-     * would also end a COPY whose reader pauses.
+     * Keeps those timeouts that ordinary statements outside of transactions do not notice. All of them are removed before
+     * the application works with the driver itself, because even those for unreachable clients would end a COPY whose
+     * reader pauses.
      */
-    public void beforeUnseenWork(Connection pooled) throws SQLException {
-        SessionTimeouts.reset(pooled);
+    public KeptTimeouts keepForStatementsAlone(Connection pooled) throws SQLException {
+        Connection physical = pooled.unwrap(Connection.class);
+        SessionTimeouts session = SessionTimeouts.of(physical);
+        session.setServesStatementsAlone(true);
+        TimeoutDialect server = dialect;
+        Timeouts now = session.applied();
+        if (server != null && now != null && ownPool) {
+            if (now.reach() == Reach.STATEMENTS) {
+                set(server, pooled, now.limitSeconds(), Reach.IDLE_TRANSACTIONS);
+            }
+            if (server.closesIdleConnections()) {
+                return session.idleWatch().start(pooled);
+            }
+        }
+        return () -> SessionTimeouts.remove(physical);
     }
 
     /** Returns a sentence with its remedy if a lost client keeps its row locks for long; empty otherwise. */

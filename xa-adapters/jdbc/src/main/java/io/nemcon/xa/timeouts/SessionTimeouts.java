@@ -3,67 +3,108 @@ package io.nemcon.xa.timeouts;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.handle.ConnectionMap;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.timeouts.TimeoutDialect.Reach;
 import io.nemcon.xa.timeouts.TimeoutDialect.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.Statement;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The timeouts that are set in the session of one physical connection. They belong to the connection and not to a data
- * source, because several of those may borrow from one pool. Used by the thread that has borrowed the connection.
+ * source, because several of those may borrow from one pool. Thread-safe.
  */
 final class SessionTimeouts {
 
     private static final ConnectionMap<SessionTimeouts> OF_CONNECTIONS = new ConnectionMap<>();
 
-    private record Applied(int limitSeconds, boolean evenIfReachable, Statements statements, int answerTimeoutMs) {}
+    /** @param answerTimeoutMs how long the server may take to set or reset them */
+    record Timeouts(int limitSeconds, Reach reach, Statements statements, int answerTimeoutMs) {}
 
-    private volatile @Nullable Applied applied;
+    /** Not a monitor, which would pin a virtual thread while the server answers. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private final IdleWatch idleWatch = new IdleWatch(lock, this::reset);
+
+    private volatile @Nullable Timeouts applied;
+    private volatile boolean servesStatementsAlone;
 
     private SessionTimeouts() {}
 
-    static boolean areSet(Connection pooled, int limitSeconds, boolean evenIfReachable) throws SQLException {
-        SessionTimeouts session = OF_CONNECTIONS.get(keyOf(pooled));
-        Applied now = session == null ? null : session.applied;
-        return now != null && now.limitSeconds == limitSeconds && now.evenIfReachable == evenIfReachable;
-    }
-
-    /** Whether timeouts are set that end a session although its client can be reached. */
-    static boolean endSilentClient(Connection pooled) throws SQLException {
-        SessionTimeouts session = OF_CONNECTIONS.get(keyOf(pooled));
-        Applied now = session == null ? null : session.applied;
-        return now != null && now.evenIfReachable;
-    }
-
-    /** Replaces the timeouts of a connection, which has no transaction if they are transactional. After an exception it has to be discarded. */
-    static void set(
-            Connection pooled, Statements statements, int limitSeconds, boolean evenIfReachable, int answerTimeoutMs)
-            throws SQLException {
-        reset(pooled);
-        Connection key = keyOf(pooled);
-        SessionTimeouts session = OF_CONNECTIONS.get(key);
+    static SessionTimeouts of(Connection pooled) throws SQLException {
+        Connection physical = pooled.unwrap(Connection.class);
+        SessionTimeouts session = OF_CONNECTIONS.get(physical);
         if (session == null) {
             session = new SessionTimeouts();
-            OF_CONNECTIONS.put(key, session);
+            OF_CONNECTIONS.put(physical, session);
         }
-        execute(pooled, statements.set(), statements.transactional(), answerTimeoutMs);
-        session.applied = new Applied(limitSeconds, evenIfReachable, statements, answerTimeoutMs);
+        return session;
+    }
+
+    IdleWatch idleWatch() {
+        return idleWatch;
+    }
+
+    /** Whether the application has used the connection outside of transactions since its last coordinated one. */
+    boolean servesStatementsAlone() {
+        return servesStatementsAlone;
+    }
+
+    void setServesStatementsAlone(boolean alone) {
+        servesStatementsAlone = alone;
+    }
+
+    /** Returns null if none are set. */
+    @Nullable
+    Timeouts applied() {
+        return applied;
+    }
+
+    /**
+     * Replaces the timeouts of the connection, which has no transaction if they are transactional. After an exception
+     * it has to be discarded.
+     */
+    void set(Connection pooled, Timeouts wanted) throws SQLException {
+        lock.lock();
+        try {
+            Timeouts before = applied;
+            Statements statements = wanted.statements;
+            if (before == null || !before.statements.equals(statements)) {
+                String sql = statements.set();
+                if (before != null && statements.transactional()) {
+                    sql = before.statements.reset() + "; " + sql;
+                } else {
+                    reset(pooled);
+                }
+                execute(pooled, sql, statements.transactional(), wanted.answerTimeoutMs);
+            }
+            applied = wanted;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Sends nothing unless timeouts are set. After an exception the connection has to be discarded. */
-    static void reset(Connection pooled) throws SQLException {
-        SessionTimeouts session = OF_CONNECTIONS.get(keyOf(pooled));
-        Applied before = session == null ? null : session.applied;
-        if (session != null && before != null) {
-            execute(pooled, before.statements.reset(), before.statements.transactional(), before.answerTimeoutMs);
-            session.applied = null;
+    void reset(Connection pooled) throws SQLException {
+        lock.lock();
+        try {
+            Timeouts before = applied;
+            if (before != null) {
+                execute(pooled, before.statements.reset(), before.statements.transactional(), before.answerTimeoutMs);
+                applied = null;
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    private static Connection keyOf(Connection pooled) throws SQLException {
-        return pooled.unwrap(Connection.class);
+    /** Restores the session's own settings for a user of the connection who is not watched. */
+    static void remove(Connection pooled) throws SQLException {
+        SessionTimeouts session = of(pooled);
+        session.idleWatch.stop();
+        session.reset(pooled);
     }
 
     private static void execute(Connection pooled, String sql, boolean transactional, int answerTimeoutMs)

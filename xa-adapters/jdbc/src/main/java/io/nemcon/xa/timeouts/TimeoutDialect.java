@@ -15,6 +15,16 @@ public interface TimeoutDialect {
     /** A server that ends silent transactions by itself within this time needs no warning. */
     int ACCEPTABLE_SECONDS = 600;
 
+    /** What the timeouts end. Each constant includes the ones before it. */
+    enum Reach {
+        /** The session of a client whose machine does not answer. That leaves the other users of a pool alone. */
+        UNREACHABLE_CLIENTS,
+        /** A transaction whose client sends nothing. That leaves statements in auto-commit mode alone. */
+        IDLE_TRANSACTIONS,
+        /** Any statement that takes too long, such as one of a frozen client that waits for a row. */
+        STATEMENTS
+    }
+
     /** Implemented by the adapters of servers that have such settings. */
     interface Provider {
         /**
@@ -36,7 +46,8 @@ public interface TimeoutDialect {
     /**
      * @param set applies the timeouts, and keeps settings that are stricter
      * @param reset restores the former values, except those that the application has changed since
-     * @param transactional whether a rollback would undo them, so that they have to run in auto-commit mode
+     * @param transactional whether a rollback would undo them, so that they have to run in auto-commit mode. Several
+     *     of those can share a message
      */
     record Statements(String set, String reset, boolean transactional) {}
 
@@ -44,11 +55,12 @@ public interface TimeoutDialect {
      * Returns null if there is nothing to set.
      *
      * @param limitSeconds for how long a healthy client may be silent
-     * @param evenIfReachable whether to end a silent client's session although its machine answers. Otherwise only
-     *     settings are used that leave the other users of a pool alone
      */
     @Nullable
-    Statements statements(Connection connection, int limitSeconds, boolean evenIfReachable) throws SQLException;
+    Statements statements(Connection connection, int limitSeconds, Reach reach) throws SQLException;
+
+    /** Whether {@link Reach#STATEMENTS} sets more than {@link Reach#IDLE_TRANSACTIONS} does. */
+    boolean limitsStatements();
 
     /** Whether the timeout also closes a connection that has no transaction, such as an idle one in a pool. */
     boolean closesIdleConnections();

@@ -92,6 +92,14 @@ class ServerTimeoutsIT {
                 : "select @@session." + variable();
     }
 
+    /** Returns the limit of a local transaction that the application begins by itself. */
+    private int limitOfOwnTransaction(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            connection.setAutoCommit(false);
+            return limitOfSession(connection);
+        }
+    }
+
     private String setLimit(int seconds) {
         return isPostgres()
                 ? "set idle_in_transaction_session_timeout = '" + seconds + "s'"
@@ -128,14 +136,14 @@ class ServerTimeoutsIT {
     }
 
     @Test
-    void theLimitFollowsTheTimeoutOfEachTransactionAndIsGoneOutsideOfTransactions() throws SQLException {
+    void theLimitFollowsTheTimeoutOfEachTransactionAndIsGoneInLocalTransactions() throws SQLException {
         FakeTransactions transactions = new FakeTransactions();
         try (NemconDataSource orders = builder(transactions).build()) {
             assertThat(limitInTransaction(transactions, orders, Duration.ofSeconds(60)))
                     .isEqualTo(DEFAULT_LIMIT);
             assertThat(limitInTransaction(transactions, orders, Duration.ofHours(1)))
                     .isEqualTo(3_610);
-            assertThat(limit(orders)).isEqualTo(serversLimit());
+            assertThat(limitOfOwnTransaction(orders)).isEqualTo(serversLimit());
 
             assertThat(limitInTransaction(transactions, orders, Duration.ofMillis(59_990)))
                     .isEqualTo(DEFAULT_LIMIT);
@@ -152,7 +160,67 @@ class ServerTimeoutsIT {
                     .as("a stricter setting")
                     .isEqualTo(65);
             assertThat(limit(orders)).isEqualTo(65);
+            PlainSql.execute(orders, setLimit(9_000));
+            assertThat(limitInTransaction(transactions, orders, Duration.ofSeconds(60)))
+                    .as("a looser setting")
+                    .isEqualTo(DEFAULT_LIMIT);
             assertThat(orders.limits()).doesNotContain("vanish");
+        }
+    }
+
+    @Test
+    void theLimitsThatStayOutsideOfTransactionsEndNoWorkThere(@TempDir Path folder) throws Exception {
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.embedded(folder));
+                NemconDataSource orders = login.configure(NemconDataSource.builder(nemcon, "orders"))
+                        .examine(false)
+                        .maximumPoolSize(1)
+                        .build()) {
+            Connection driver;
+            try (Connection pooled = orders.unwrap(HikariDataSource.class).getConnection()) {
+                driver = pooled.unwrap(Connection.class);
+            }
+            LockingTransaction transaction = nemcon.userTransaction();
+            transaction.begin();
+            assertThat(limit(orders)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            transaction.commit();
+
+            switch (combination.product()) {
+                case POSTGRES -> assertStatementsAreLimitedOnlyWhereNeeded(transaction, orders);
+                case MYSQL -> assertIdleConnectionLosesItsLimit(orders, driver);
+                default -> assertThat(limit(orders)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            }
+        }
+    }
+
+    private static void assertStatementsAreLimitedOnlyWhereNeeded(LockingTransaction transaction, DataSource source)
+            throws Exception {
+        String query = "show statement_timeout";
+        List<ThrowingConsumer<Connection>> needs =
+                List.of(connection -> transaction.lock("account"), connection -> connection.unwrap(PGConnection.class));
+        for (ThrowingConsumer<Connection> need : needs) {
+            assertThat(PlainSql.text(source, query))
+                    .as("outside of a transaction")
+                    .isEqualTo("0");
+            transaction.begin();
+            try (Connection connection = source.getConnection()) {
+                need.accept(connection);
+                assertThat(text(connection, query)).isNotEqualTo("0");
+            }
+            transaction.commit();
+
+            transaction.begin();
+            assertThat(PlainSql.text(source, query))
+                    .as("in the next transaction")
+                    .isNotEqualTo("0");
+            transaction.commit();
+        }
+    }
+
+    /** Queries the driver's connection, which does not count as a use. */
+    private void assertIdleConnectionLosesItsLimit(DataSource source, Connection driver) throws SQLException {
+        try (Connection held = source.getConnection()) {
+            assertThat(limitOfSession(held)).isBetween(DEFAULT_LIMIT - 30, DEFAULT_LIMIT);
+            await().atMost(Duration.ofSeconds(30)).until(() -> limitOfSession(driver) == serversLimit());
         }
     }
 
@@ -163,7 +231,7 @@ class ServerTimeoutsIT {
                 builder(transactions).pool(pool -> pool.setReadOnly(true)).build()) {
             assertThat(limitInTransaction(transactions, orders, Duration.ofSeconds(60)))
                     .isEqualTo(DEFAULT_LIMIT);
-            assertThat(limit(orders)).isEqualTo(serversLimit());
+            assertThat(limitOfOwnTransaction(orders)).isEqualTo(serversLimit());
         }
     }
 

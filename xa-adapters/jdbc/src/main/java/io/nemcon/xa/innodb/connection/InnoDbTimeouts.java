@@ -57,8 +57,13 @@ public final class InnoDbTimeouts implements TimeoutDialect {
     }
 
     @Override
-    public @Nullable Statements statements(Connection connection, int limitSeconds, boolean evenIfReachable) {
-        return settable && evenIfReachable ? statements(limitSeconds) : null;
+    public @Nullable Statements statements(Connection connection, int limitSeconds, Reach reach) {
+        return settable && reach != Reach.UNREACHABLE_CLIENTS ? statements(limitSeconds) : null;
+    }
+
+    @Override
+    public boolean limitsStatements() {
+        return false;
     }
 
     /** Where the variable is 0, the server goes by {@code wait_timeout}, which may be stricter too. */

@@ -1,30 +1,37 @@
 package io.nemcon.xa.local;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Work on an application's only database, with connections from its own pool, sends no more messages than without
- * Nemcon. The control does what Spring's transaction manager for JDBC does.
+ * Transactions that stay in one database, and work outside of transactions, send no more messages than without Nemcon, in
+ * any order. The control does what Spring's transaction manager for JDBC does.
  */
-class OnlyDatabaseRoundTripIT {
+@ParameterizedClass
+@EnumSource(OneDatabaseRoundTripIT.Setup.class)
+class OneDatabaseRoundTripIT {
 
     private static final String DATABASE = "only_round_trips";
 
@@ -52,14 +59,37 @@ class OnlyDatabaseRoundTripIT {
         void run(Work work) throws SQLException;
     }
 
-    private final FakeTransactions transactions = new FakeTransactions();
-    private boolean onlyResource = true;
+    enum Setup {
+        ONLY_DATABASE_ON_APPLICATIONS_POOL,
+        ONLY_DATABASE_ON_POOL_WITHOUT_AUTO_COMMIT,
+        ONLY_DATABASE_ON_OWN_POOL,
+        TWO_PHASE_ON_APPLICATIONS_POOL,
+        TWO_PHASE_ON_OWN_POOL,
+        LOCAL_MODE_ON_OWN_POOL;
 
-    /** With PostgreSQL that also holds in two-phase mode, which an application with further resources has. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void postgresql(boolean only) throws Exception {
-        onlyResource = only;
+        boolean hasOwnPool() {
+            return name().endsWith("OWN_POOL");
+        }
+
+        boolean autoCommits() {
+            return this != ONLY_DATABASE_ON_POOL_WITHOUT_AUTO_COMMIT;
+        }
+
+        /** Without auto-commit the control has no work outside of transactions. */
+        List<Work> works() {
+            return Stream.of(Work.values())
+                    .filter(work -> autoCommits() || !work.isAlone())
+                    .toList();
+        }
+    }
+
+    private final FakeTransactions transactions = new FakeTransactions();
+
+    @Parameter
+    private Setup setup;
+
+    @Test
+    void postgresql() throws Exception {
         TestPostgres.resetDatabase(DATABASE);
         compare(TestPostgres.port(), port -> TestPostgres.ownerUrl(DATABASE, port));
     }
@@ -86,26 +116,37 @@ class OnlyDatabaseRoundTripIT {
                     ? RequestCounter.ofPostgresStartingWith(QUERY, proxy)
                     : RequestCounter.startingWith(QUERY, proxy);
             pool.setMaximumPoolSize(1);
-            execute(pool.getConnection(), "create table counted (n int)");
-            execute(pool.getConnection(), "insert into counted values (0)");
-            FakeRegistrar registrar = new FakeRegistrar();
-            registrar.embeddedLedger = true;
-            transactions.lastResourceCommitEnabled = true;
-            try (NemconDataSource source = NemconDataSource.builder(transactions, registrar, "shop")
-                    .url(pool.getJdbcUrl())
-                    .borrowFrom(pool)
-                    .onlyResource(onlyResource)
-                    .build()) {
-                for (Work first : Work.values()) {
-                    for (Work second : Work.values()) {
+            pool.setAutoCommit(setup.autoCommits());
+            execute(DriverManager.getConnection(pool.getJdbcUrl()), "create table counted (n int)");
+            execute(DriverManager.getConnection(pool.getJdbcUrl()), "insert into counted values (0)");
+            try (NemconDataSource source = open(pool)) {
+                runPlainly(pool, Work.READ_ONLY_TRANSACTION);
+                run(source, Work.READ_ONLY_TRANSACTION);
+                SoftAssertions all = new SoftAssertions();
+                for (Work first : setup.works()) {
+                    for (Work second : setup.works()) {
                         int plain = fewest(requests, work -> runPlainly(pool, work), first, second);
-                        assertThat(fewest(requests, work -> run(source, work), first, second))
+                        all.assertThat(fewest(requests, work -> run(source, work), first, second))
                                 .as("%s, then %s", first, second)
                                 .isBetween(2, plain);
                     }
                 }
+                all.assertAll();
             }
         }
+    }
+
+    private NemconDataSource open(HikariDataSource pool) throws SQLException {
+        FakeRegistrar registrar = new FakeRegistrar();
+        registrar.embeddedLedger = true;
+        transactions.lastResourceCommitEnabled = true;
+        NemconDataSourceBuilder builder = NemconDataSource.builder(transactions, registrar, "shop")
+                .url(pool.getJdbcUrl())
+                .onlyResource(setup.name().startsWith("ONLY_DATABASE"));
+        if (setup == Setup.LOCAL_MODE_ON_OWN_POOL) {
+            builder.mode(Mode.LOCAL);
+        }
+        return (setup.hasOwnPool() ? builder.maximumPoolSize(1) : builder.borrowFrom(pool)).build();
     }
 
     /** A pool validates its connection after a pause, and Nemcon checks a server now and then. That is left out. */
@@ -142,10 +183,14 @@ class OnlyDatabaseRoundTripIT {
             if (work == Work.READ_ONLY_TRANSACTION) {
                 connection.setReadOnly(true);
             }
-            connection.setAutoCommit(false);
+            if (pool.isAutoCommit()) {
+                connection.setAutoCommit(false);
+            }
             statement.execute(work.sql());
             connection.commit();
-            connection.setAutoCommit(true);
+            if (pool.isAutoCommit()) {
+                connection.setAutoCommit(true);
+            }
         }
     }
 
