@@ -9,6 +9,9 @@ set "CHECKOUT=%~dp0."
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
 set "QUICK_START=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+if "%~1 %~2"=="help torture" shift
+if "%~1 %~2"=="help bench" shift
+if "%~1 %~2"=="help simulate" shift
 if "%~1"=="torture" goto needs_unix
 if "%~1"=="bench" goto needs_unix
 if "%~1"=="simulate" goto needs_unix

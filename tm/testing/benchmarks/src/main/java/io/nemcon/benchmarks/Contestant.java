@@ -56,7 +56,7 @@ final class Contestant {
         if (servers == null) {
             return;
         }
-        ProcessorTime purging = system.isNemcon() ? purge(servers.obsoleteRows()) : ProcessorTime.NONE;
+        ProcessorTime purging = system.isNemcon() ? purge(servers.obsoleteRows()) : deleteNarayanaMarkers();
         ProcessorTime before = used();
         servers.vacuum();
         vacuumLog();
@@ -89,6 +89,23 @@ final class Contestant {
         return sum;
     }
 
+    /** Also checks that the last transactions did use the commit markable resource, which Narayana may silently skip. */
+    private ProcessorTime deleteNarayanaMarkers() throws IOException, SQLException {
+        if (servers == null || system != SystemName.NARAYANA_CMR) {
+            return ProcessorTime.NONE;
+        }
+        long markers = servers.obsoleteRows().narayanaMarkers();
+        ProcessorTime before = usedWithoutCompilers();
+        application.cleanUp();
+        ProcessorTime deleting = usedWithoutCompilers().minus(before);
+        long left = servers.obsoleteRows().narayanaMarkers();
+        if (markers < application.completed() || left > 0) {
+            throw new IOException(system + " wrote " + markers + " markers for " + application.completed()
+                    + " transactions, and its clean-up left " + left);
+        }
+        return deleting;
+    }
+
     /** Checks and tidies the databases, and runs a turn. It ends when the system has deleted its decision rows. */
     TurnResult measure(TurnPlan plan) throws IOException, SQLException, InterruptedException {
         if (servers != null) {
@@ -103,7 +120,9 @@ final class Contestant {
         while (decisionRows() > ofOthers) {
             pause(DECISIONS_POLL_MS, endedNs, "its decision rows");
         }
-        return new TurnResult(plan, figures, used().minus(before).per(application.completed()), lateCleanUp);
+        ProcessorTime each = used().minus(before).per(application.completed());
+        deleteNarayanaMarkers(); // Its cost is in the late clean-up already.
+        return new TurnResult(plan, figures, each, lateCleanUp);
     }
 
     private long decisionRows() throws SQLException {

@@ -105,7 +105,7 @@ final class SpringBenchmark extends Benchmark {
             names = "--jvm-option",
             paramLabel = "OPTION",
             description = "A further option for the JVMs of the applications. It can be repeated. Example:"
-                    + " --jvm-option=-XX:StartFlightRecording=filename=/tmp/%%p.jfr")
+                    + " --jvm-option=-XX:StartFlightRecording=filename=FOLDER")
     private List<String> jvmOptions = new ArrayList<>();
 
     @Override

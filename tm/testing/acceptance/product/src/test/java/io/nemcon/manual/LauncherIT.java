@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code ./nemcon}, in a checkout that is built already. Its Java only says how it was called. */
 class LauncherIT {
@@ -50,6 +52,18 @@ class LauncherIT {
         assertThat(Path.of("../../../../tm/distribution/src/archive/bin/nemcon"))
                 .content()
                 .contains(JvmLaunch.NODE.options());
+    }
+
+    /** These tools are not built here, and the checkout has nothing to build them from. */
+    @ParameterizedTest
+    @CsvSource({"bench, benchmarks", "torture, torture", "simulate, simulation"})
+    void theHelpOfATestToolNeedsNoBuild(String command, String module) throws Exception {
+        Path folder = Files.createDirectories(checkout.resolve("tm/testing").resolve(module));
+        Files.writeString(folder.resolve("help.txt"), "Usage");
+
+        assertThat(called(command, "--help")).isEqualTo("Usage");
+        assertThat(called(command, "-h")).isEqualTo("Usage");
+        assertThat(called("help", command)).isEqualTo("Usage");
     }
 
     /** On macOS {@code /usr/bin/java} is such a command, and Maven never ends if {@code JAVA_HOME} is {@code /usr}. */

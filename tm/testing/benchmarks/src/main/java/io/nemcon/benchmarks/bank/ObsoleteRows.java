@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 /**
  * The rows that Nemcon deletes after a commit has returned: decision rows within seconds, MySQL's commit markers after
  * ten minutes, and PostgreSQL's undo log after a day. Changing their timestamps decides when Nemcon's agents delete
- * them. The tables of MariaDB are not covered.
+ * them. The tables of MariaDB are not covered. Narayana's markers are only counted.
  */
 public record ObsoleteRows(DatabaseKind kind, List<DataSource> databases) {
 
@@ -28,6 +28,11 @@ public record ObsoleteRows(DatabaseKind kind, List<DataSource> databases) {
     /** Returns the number of decision rows of committed transactions. */
     public long decisions() throws SQLException {
         return sum(DECISIONS, "count(*)", "outcome = 'C'");
+    }
+
+    /** Returns the number of markers of Narayana's commit markable resource. */
+    public long narayanaMarkers() throws SQLException {
+        return sum("xids", "count(*)", "true");
     }
 
     /** Backdates markers and undo entries. The newest entry is left, because the others' age is relative to it. */

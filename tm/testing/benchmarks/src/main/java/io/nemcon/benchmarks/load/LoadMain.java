@@ -15,6 +15,9 @@ public final class LoadMain {
     /** Printed after the warm-up and after each turn, with the number of all its transactions. */
     static final String COMPLETED = "completed ";
 
+    /** The parent's request for {@link SystemUnderTest#cleanUp}, and the answer. */
+    static final String CLEAN_UP = "clean up";
+
     private LoadMain() {}
 
     /** @param arguments the file of a {@link LoadConfig} */
@@ -31,8 +34,13 @@ public final class LoadMain {
             ParentPipe parent = new ParentPipe();
             parent.start();
             ParentPipe.say(COMPLETED + new Measuring(options, 0, config.nodes()).warmUp(loops));
-            for (String plan = parent.next(); plan != null; plan = parent.next()) {
-                ParentPipe.say(COMPLETED + turn(config, Json.read(plan, TurnPlan.class), loops));
+            for (String request = parent.next(); request != null; request = parent.next()) {
+                if (request.equals(CLEAN_UP)) {
+                    system.cleanUp();
+                    ParentPipe.say(CLEAN_UP);
+                } else {
+                    ParentPipe.say(COMPLETED + turn(config, Json.read(request, TurnPlan.class), loops));
+                }
             }
         }
     }

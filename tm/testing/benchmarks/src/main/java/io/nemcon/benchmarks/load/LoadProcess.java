@@ -51,6 +51,12 @@ public final class LoadProcess implements AutoCloseable {
         return figures;
     }
 
+    /** Returns when its system has run its periodic clean-up. */
+    public void cleanUp() throws IOException {
+        process.tell(LoadMain.CLEAN_UP);
+        process.awaitLine(LoadMain.CLEAN_UP);
+    }
+
     /** Lets it close its system and end. */
     public void finish() throws IOException {
         process.tell(ParentPipe.STOP);

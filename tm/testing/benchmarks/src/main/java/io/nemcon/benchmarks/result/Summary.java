@@ -41,6 +41,7 @@ final class Summary {
 
     private static final Peer JOURNAL = new Peer("narayana-artemis", "Narayana, local journal");
     private static final Peer REPLICATED = new Peer("narayana-ha", "Narayana, replicated JDBC store");
+    private static final Peer MARKABLE = new Peer("narayana-cmr", "Narayana, commit markable resource");
     private static final Peer PLAIN = new Peer(SpringSetup.PLAIN.toString(), "the same without the starter");
     private static final Peer SEATA_AT = new Peer("seata-at", "Seata AT, one server");
     private static final Peer SEATA_XA = new Peer("seata-xa", "Seata XA, one server");
@@ -59,10 +60,12 @@ final class Summary {
     private static final List<Comparison> COMPARISONS = List.of(
             new Comparison("PostgreSQL, three nodes decide", "pg", NODES_DECIDE, REPLICATED),
             new Comparison("PostgreSQL, three nodes decide", "pg", NODES_DECIDE, JOURNAL),
+            new Comparison("With standbys, three nodes decide", "pg-standbys", NODES_DECIDE, REPLICATED),
             new Comparison("Latency, three nodes decide", "latency-.*", NODES_DECIDE, REPLICATED),
             new Comparison("Latency, three nodes decide", "latency-.*", NODES_DECIDE, JOURNAL),
             new Comparison("PostgreSQL, embedded ledger decides", "pg", EMBEDDED_DECIDES, JOURNAL),
             new Comparison("PostgreSQL, last resource commit", "pg", EMBEDDED, JOURNAL),
+            new Comparison("PostgreSQL, last resource commit", "pg", EMBEDDED, MARKABLE),
             new Comparison("MySQL, embedded ledger decides", "mysql", EMBEDDED, JOURNAL),
             new Comparison("The manager alone, embedded", "tm", EMBEDDED, JOURNAL),
             new Comparison(

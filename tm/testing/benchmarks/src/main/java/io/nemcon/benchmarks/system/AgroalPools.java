@@ -12,13 +12,15 @@ final class AgroalPools {
 
     private AgroalPools() {}
 
-    static AgroalDataSource forAccounts(String url, Bank bank, int threads, TransactionIntegration integration)
+    /** @param provider the class of an XA data source, or of a driver for local transactions */
+    static AgroalDataSource forAccounts(
+            String url, Bank bank, Class<?> provider, int threads, TransactionIntegration integration)
             throws SQLException {
         AgroalDataSourceConfigurationSupplier settings = settings(url, threads);
         settings.connectionPoolConfiguration()
                 .transactionIntegration(integration)
                 .connectionFactoryConfiguration()
-                .connectionProviderClass(bank.firstXa().getClass())
+                .connectionProviderClass(provider)
                 .principal(new NamePrincipal(bank.user()))
                 .credential(new SimplePassword(bank.password()));
         return AgroalDataSource.from(settings);

@@ -14,11 +14,13 @@ import com.arjuna.common.internal.util.propertyservice.BeanPopulator;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.activemq.artemis.core.io.aio.AIOSequentialFileFactory;
+import org.postgresql.Driver;
 
 /** Narayana with the pool Agroal, as in Quarkus. Its settings are statics, so a process has one. */
 final class NarayanaSystem implements SystemUnderTest {
@@ -30,6 +32,7 @@ final class NarayanaSystem implements SystemUnderTest {
 
     private final int threads;
     private final Map<String, AgroalDataSource> poolsByUrl = new HashMap<>();
+    private boolean firstIsCommitMarkable;
 
     private NarayanaSystem(int threads) {
         this.threads = threads;
@@ -52,6 +55,16 @@ final class NarayanaSystem implements SystemUnderTest {
         BeanPopulator.getDefaultInstance(ObjectStoreEnvironmentBean.class)
                 .setObjectStoreType(HornetqObjectStoreAdaptor.class.getName());
         return new NarayanaSystem(threads);
+    }
+
+    /** The first database is a commit markable resource. Narayana still writes its log, which is Artemis' journal. */
+    static NarayanaSystem withCommitMarkableResource(Path folder, int threads) {
+        NarayanaMarkers.enable();
+        NarayanaSystem system = withArtemisJournal(folder, threads);
+        system.firstIsCommitMarkable = true;
+        // Without a thread, the recovery manager deletes no markers during another system's turn.
+        RecoveryManager.manager(RecoveryManager.DIRECT_MANAGEMENT);
+        return system;
     }
 
     /** Uses the JDBC store, with which the log survives the loss of the application's machine. */
@@ -85,7 +98,7 @@ final class NarayanaSystem implements SystemUnderTest {
     public synchronized TransactionLoop transfers(Bank bank) throws SQLException {
         return new PooledTransfers(
                 com.arjuna.ats.jta.UserTransaction.userTransaction(),
-                pool(bank.firstUrl(), bank),
+                firstIsCommitMarkable ? commitMarkablePool(bank) : pool(bank.firstUrl(), bank),
                 pool(bank.secondXaUrl(), bank),
                 bank);
     }
@@ -93,12 +106,38 @@ final class NarayanaSystem implements SystemUnderTest {
     private AgroalDataSource pool(String url, Bank bank) throws SQLException {
         AgroalDataSource pool = poolsByUrl.get(url);
         if (pool == null) {
-            NarayanaTransactionIntegration integration = new NarayanaTransactionIntegration(
-                    manager, jtaPropertyManager.getJTAEnvironmentBean().getTransactionSynchronizationRegistry());
-            pool = AgroalPools.forAccounts(url, bank, threads, integration);
+            pool = AgroalPools.forAccounts(
+                    url,
+                    bank,
+                    bank.firstXa().getClass(),
+                    threads,
+                    new NarayanaTransactionIntegration(manager, registry()));
             poolsByUrl.put(url, pool);
         }
         return pool;
+    }
+
+    private AgroalDataSource commitMarkablePool(Bank bank) throws SQLException {
+        AgroalDataSource pool = poolsByUrl.get(bank.firstUrl());
+        if (pool == null) {
+            NarayanaTransactionIntegration connectable =
+                    new NarayanaTransactionIntegration(manager, registry(), NarayanaMarkers.JNDI_NAME, true);
+            pool = AgroalPools.forAccounts(bank.firstUrl(), bank, Driver.class, threads, connectable);
+            poolsByUrl.put(bank.firstUrl(), pool);
+            NarayanaMarkers.keepIn(pool);
+        }
+        return pool;
+    }
+
+    private static TransactionSynchronizationRegistry registry() {
+        return jtaPropertyManager.getJTAEnvironmentBean().getTransactionSynchronizationRegistry();
+    }
+
+    @Override
+    public void cleanUp() {
+        if (firstIsCommitMarkable) {
+            NarayanaMarkers.delete();
+        }
     }
 
     /** Starts its recovery manager, without a listening port. System properties can change its periods. */

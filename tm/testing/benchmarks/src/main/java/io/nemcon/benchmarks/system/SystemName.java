@@ -19,6 +19,8 @@ public enum SystemName {
     NARAYANA_ZOOKEEPER("narayana-zookeeper"),
     /** Narayana with its log in a PostgreSQL server that has a synchronous standby. */
     NARAYANA_HA("narayana-ha"),
+    /** Narayana with Artemis' journal, and with the first database as a commit markable resource. */
+    NARAYANA_CMR("narayana-cmr"),
     ATOMIKOS("atomikos"),
     BY_HAND("by-hand"),
     BY_HAND_DECIDING("by-hand-deciding"),
@@ -53,6 +55,7 @@ public enum SystemName {
                 NARAYANA,
                 NARAYANA_ARTEMIS,
                 NARAYANA_HA,
+                NARAYANA_CMR,
                 ATOMIKOS,
                 BY_HAND,
                 BY_HAND_DECIDING,
@@ -120,6 +123,7 @@ public enum SystemName {
             case NARAYANA_ZOOKEEPER ->
                 UnderZooKeeperLocks.of(NarayanaSystem.withArtemisJournal(folder, threads), String.valueOf(endpoints));
             case NARAYANA_HA -> NarayanaSystem.withJdbcStore(folder, String.valueOf(endpoints), threads);
+            case NARAYANA_CMR -> NarayanaSystem.withCommitMarkableResource(folder, threads);
             case ATOMIKOS -> AtomikosSystem.open(folder, threads);
             case BY_HAND -> new ByHandSystem(false);
             case BY_HAND_DECIDING -> new ByHandSystem(true);

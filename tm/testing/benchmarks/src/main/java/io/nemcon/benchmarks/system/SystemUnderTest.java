@@ -15,6 +15,9 @@ public interface SystemUnderTest extends AutoCloseable {
      */
     void recover(Bank bank) throws Exception;
 
+    /** Runs a clean-up now that the system would run only every few minutes, if it can be asked to. */
+    default void cleanUp() {}
+
     @Override
     void close() throws Exception;
 }
