@@ -360,10 +360,10 @@ public final class Enlistment {
     }
 
     private <T> T runWithMetrics(String name, Supplier<T> step) {
-        if (metrics == TransactionMetrics.NONE) {
+        Answered measurement = metrics.step(resource, name);
+        if (measurement == Answered.NOBODY) {
             return step.get();
         }
-        Answered measurement = metrics.step(resource, name);
         String label = "broken";
         try {
             T result = step.get();

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.BaseStatement;
@@ -46,11 +48,14 @@ final class DriverRetry {
      * @return the server's warnings
      */
     private static @Nullable SQLWarning commitOnce(BaseConnection connection) throws SQLException {
-        SQLWarning beforeFirst = new SQLWarning();
+        List<SQLWarning> warnings = new ArrayList<>(0);
         ResultHandlerBase answer = new ResultHandlerBase() {
             @Override
             public void handleWarning(SQLWarning warning) {
-                beforeFirst.setNextWarning(warning);
+                if (!warnings.isEmpty()) {
+                    warnings.get(warnings.size() - 1).setNextWarning(warning);
+                }
+                warnings.add(warning);
             }
 
             @Override
@@ -71,6 +76,6 @@ final class DriverRetry {
         } finally {
             executor.releaseQuery(commit);
         }
-        return beforeFirst.getNextWarning();
+        return warnings.isEmpty() ? null : warnings.get(0);
     }
 }

@@ -1,12 +1,10 @@
 package io.nemcon.xa.innodb.connection;
 
+import io.nemcon.xa.handle.ConnectionMap;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Map;
-import java.util.WeakHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** Identifies the pool's connections as the server does. Each is asked once, then remembered. Thread-safe. */
 public final class ConnectionOwners {
@@ -24,7 +22,7 @@ public final class ConnectionOwners {
 
     private record Known(Owner owner, boolean binaryLog) {}
 
-    private final Map<Connection, Known> known = new WeakHashMap<>();
+    private final ConnectionMap<Known> known = new ConnectionMap<>();
 
     /** {@link #SERVER_STARTED} in the words of the connected server. */
     public static String serverStarted(Connection connection) throws SQLException {
@@ -41,7 +39,7 @@ public final class ConnectionOwners {
     }
 
     private Known ask(Connection connection) throws SQLException {
-        Known before = remembered(connection);
+        Known before = known.get(connection);
         if (before != null && !hasReconnected(connection, before.owner())) {
             return before;
         }
@@ -50,7 +48,7 @@ public final class ConnectionOwners {
                         "SELECT CONNECTION_ID(), " + serverStarted(connection) + ", @@log_bin + 0")) {
             row.next();
             Known now = new Known(new Owner(row.getLong(1), row.getLong(2)), row.getInt(3) != 0);
-            remember(connection, now);
+            known.put(connection, now);
             return now;
         }
     }
@@ -64,13 +62,5 @@ public final class ConnectionOwners {
     private static boolean hasReconnected(Connection connection, Owner before) {
         return Drivers.isMariaDb(connection)
                 && ((org.mariadb.jdbc.Connection) connection).getThreadId() != before.connectionId();
-    }
-
-    private synchronized @Nullable Known remembered(Connection connection) {
-        return known.get(connection);
-    }
-
-    private synchronized void remember(Connection connection, Known now) {
-        known.put(connection, now);
     }
 }

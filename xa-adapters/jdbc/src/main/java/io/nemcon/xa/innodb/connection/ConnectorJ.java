@@ -1,9 +1,11 @@
 package io.nemcon.xa.innodb.connection;
 
 import com.mysql.cj.NativeSession;
+import com.mysql.cj.conf.PropertyKey;
 import com.mysql.cj.jdbc.JdbcConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what MySQL Connector/J knows about one of its connections, without a message to the server. */
@@ -28,8 +30,20 @@ public final class ConnectorJ {
                 && own instanceof JdbcConnection connection
                 && connection
                         .getPropertySet()
-                        .getBooleanProperty("allowMultiQueries")
+                        .getBooleanProperty(PropertyKey.allowMultiQueries)
                         .getValue();
+    }
+
+    /** Returns the id that the server, or a proxy in front of it, has told the driver; empty for any other driver. */
+    static OptionalLong connectionId(Connection own) {
+        if (ACCESSIBLE && own instanceof JdbcConnection connection) {
+            return OptionalLong.of(connection.getId());
+        }
+        try { // This module may be unable to link to the driver.
+            return OptionalLong.of((Long) own.getClass().getMethod("getId").invoke(own));
+        } catch (ReflectiveOperationException | ClassCastException otherDriver) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Whether the server's latest reply has announced warnings. It is false for any other driver. */
@@ -66,7 +80,7 @@ public final class ConnectorJ {
         }
         JdbcConnection own = pooled.unwrap(JdbcConnection.class);
         return own.getPropertySet()
-                        .getBooleanProperty("useLocalTransactionState")
+                        .getBooleanProperty(PropertyKey.useLocalTransactionState)
                         .getValue()
                 && !own.getSession().getServerSession().inTransactionOnServer();
     }

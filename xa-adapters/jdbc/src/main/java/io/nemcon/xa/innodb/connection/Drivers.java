@@ -37,12 +37,7 @@ public final class Drivers {
         if (own.getClass().getName().equals("org.mariadb.jdbc.Connection")) {
             return OptionalLong.of(((org.mariadb.jdbc.Connection) own).getThreadId());
         }
-        try {
-            // This module may be unable to link to Connector/J. This is a method of its interface JdbcConnection.
-            return OptionalLong.of((Long) own.getClass().getMethod("getId").invoke(own));
-        } catch (ReflectiveOperationException | ClassCastException otherDriver) {
-            return OptionalLong.empty();
-        }
+        return ConnectorJ.connectionId(own);
     }
 
     /** Returns the driver's own connection beneath that of a pool. */
