@@ -1,13 +1,13 @@
 package io.nemcon.client.context;
 
 import io.nemcon.core.id.SessionId;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process that takes part in a transaction, as calls and their replies name it. Immutable.
@@ -27,8 +27,8 @@ public record Participant(SessionId session, Set<Integer> written) {
     /** The length of a hash in a header, with its separator. */
     private static final int HASH_LENGTH = 9;
 
-    private static final Pattern FORMAT =
-            Pattern.compile("[1-9a-f][0-9a-f]{0,14}(?:\\.[0-9a-f]{8}){0," + HASHES_MAX + "}");
+    /** The most digits of a session's index, so that it is a positive number. */
+    private static final int SESSION_LENGTH_MAX = 15;
 
     public Participant {
         written = Set.copyOf(written);
@@ -53,8 +53,9 @@ public record Participant(SessionId session, Set<Integer> written) {
         for (Participant participant : participants) {
             StringBuilder one =
                     new StringBuilder(Long.toHexString(participant.session().index()));
-            new TreeSet<>(participant.written())
-                    .forEach(hash -> one.append('.').append(HexFormat.of().toHexDigits(hash)));
+            for (int hash : new TreeSet<>(participant.written())) {
+                one.append('.').append(HexFormat.of().toHexDigits(hash));
+            }
             if (list.length() + one.length() < LIST_LENGTH_MAX) {
                 list.append(list.isEmpty() ? "" : "_").append(one);
             }
@@ -64,18 +65,43 @@ public record Participant(SessionId session, Set<Integer> written) {
 
     /** Skips what it can't read, so that later releases can extend the format. */
     static List<Participant> parse(String list) {
-        return list.length() > LIST_LENGTH_MAX
-                ? List.of()
-                : Stream.of(list.split("_"))
-                        .filter(FORMAT.asMatchPredicate())
-                        .map(Participant::parseOne)
-                        .toList();
+        if (list.length() > LIST_LENGTH_MAX) {
+            return List.of();
+        }
+        List<Participant> participants = new ArrayList<>();
+        for (String text : list.split("_", -1)) {
+            Participant participant = parseOne(text);
+            if (participant != null) {
+                participants.add(participant);
+            }
+        }
+        return List.copyOf(participants);
     }
 
-    private static Participant parseOne(String text) {
-        List<String> parts = List.of(text.split("\\."));
-        return new Participant(
-                new SessionId(Long.parseLong(parts.get(0), 16)),
-                parts.stream().skip(1).map(HexFormat::fromHexDigits).collect(Collectors.toSet()));
+    /** Reads a session and its hashes, all in hexadecimal digits and with dots between them. Null if it is not that. */
+    private static @Nullable Participant parseOne(String text) {
+        String[] parts = text.split("\\.", -1);
+        String session = parts[0];
+        if (!isHex(session, 1, SESSION_LENGTH_MAX) || session.startsWith("0") || parts.length > 1 + HASHES_MAX) {
+            return null;
+        }
+        Set<Integer> written = new HashSet<>();
+        for (int i = 1; i < parts.length; i++) {
+            if (!isHex(parts[i], HASH_LENGTH - 1, HASH_LENGTH - 1)) {
+                return null;
+            }
+            written.add(HexFormat.fromHexDigits(parts[i]));
+        }
+        return new Participant(new SessionId(HexFormat.fromHexDigitsToLong(session)), written);
+    }
+
+    private static boolean isHex(String text, int lengthMin, int lengthMax) {
+        for (int i = 0; i < text.length(); i++) {
+            char digit = text.charAt(i);
+            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+                return false;
+            }
+        }
+        return text.length() >= lengthMin && text.length() <= lengthMax;
     }
 }

@@ -2,7 +2,6 @@ package io.nemcon.client.context;
 
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,15 +22,22 @@ public record Receipt(long call, Kind kind, List<Participant> participants, bool
     /** What the service did with the call. */
     public enum Kind {
         /** It served the call in the transaction. */
-        JOINED,
+        JOINED("-joined-"),
         /** It is not configured to join transactions for such calls. */
-        DECLINED,
+        DECLINED("-declined-"),
         /** It did no work, because it is shutting down. Another instance can serve the call. */
-        STOPPING,
+        STOPPING("-stopping-"),
         /** It did no work, because another instance has written in the transaction. That one can serve the call. */
-        MISDIRECTED,
+        MISDIRECTED("-misdirected-"),
         /** It is set never to join, so its work is meant to commit independently. */
-        INDEPENDENT
+        INDEPENDENT("-declined-never_");
+
+        /** What follows the call's number. Earlier releases read an independent call as a declined one. */
+        private final String inHeader;
+
+        Kind(String inHeader) {
+            this.inHeader = inHeader;
+        }
     }
 
     public Receipt {
@@ -57,29 +63,28 @@ public record Receipt(long call, Kind kind, List<Participant> participants, bool
     public String toHeader() {
         String list = Participant.format(participants);
         boolean fits = list.length() + CHANGED_NOTHING.length() <= Participant.LIST_LENGTH_MAX;
-        return start(call, kind) + list + (changedNothing && fits ? CHANGED_NOTHING : "");
-    }
-
-    /** Earlier releases read an independent call as a declined one, with a participant that they skip. */
-    private static String start(long call, Kind kind) {
-        return HexFormat.of().toHexDigits(call) + "-"
-                + (kind == Kind.INDEPENDENT ? "declined-never_" : kind.name().toLowerCase(Locale.ROOT) + "-");
+        return HexFormat.of().toHexDigits(call)
+                + kind.inHeader
+                + list
+                + (changedNothing && fits ? CHANGED_NOTHING : "");
     }
 
     /** Returns null if the header is missing, can't be read, or was passed on from the reply to another call. */
     public static @Nullable Receipt parse(@Nullable String header, NumberedCall call) {
-        Receipt receipt = null;
-        for (Kind kind :
-                Kind.values()) { // The start of INDEPENDENT extends that of DECLINED, so the last match counts.
-            String start = start(call.number(), kind);
-            if (header != null && header.startsWith(start)) {
-                receipt = new Receipt(
-                        call.number(),
-                        kind,
-                        Participant.parse(header.substring(start.length())),
-                        header.endsWith(CHANGED_NOTHING));
+        String number = HexFormat.of().toHexDigits(call.number());
+        if (header == null || !header.startsWith(number)) {
+            return null;
+        }
+        Kind kind = null;
+        for (Kind one : Kind.values()) { // The text of INDEPENDENT extends that of DECLINED, so the last match counts.
+            if (header.startsWith(one.inHeader, number.length())) {
+                kind = one;
             }
         }
-        return receipt;
+        if (kind == null) {
+            return null;
+        }
+        String list = header.substring(number.length() + kind.inHeader.length());
+        return new Receipt(call.number(), kind, Participant.parse(list), header.endsWith(CHANGED_NOTHING));
     }
 }

@@ -18,6 +18,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -205,11 +206,11 @@ public final class ThreadPropagation implements Propagation {
      * service, which can't be recognized as one.
      */
     private List<ResourceName> writtenByUnnamedServices(List<Participant> others) {
-        ServiceIdentity identity = environment.identity();
-        return others.stream()
-                .flatMap(other -> identity.resourceSharedWithUnnamedService(other).stream()
-                        .filter(resource -> identity.hashesOfDatabase(resource).anyMatch(other.written()::contains)))
-                .toList();
+        List<ResourceName> resources = new ArrayList<>();
+        for (Participant other : others) {
+            environment.identity().resourceSharedWithUnnamedService(other).ifPresent(resources::add);
+        }
+        return resources;
     }
 
     private ThreadScope admitCallAndEnterTransaction(NumberedCall call, ServedCall served) {

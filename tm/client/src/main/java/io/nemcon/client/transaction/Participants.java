@@ -10,12 +10,13 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The processes that are known to take part in one transaction, from the headers of service calls and replies.
@@ -85,10 +86,10 @@ public final class Participants {
      */
     public List<Participant> all(Set<ResourceName> assumedWritten) {
         List<Participant> all = new ArrayList<>();
-        Set<Integer> own =
-                new HashSet<>(identity.hashesForHeaders(Stream.concat(writtenResources(), assumedWritten.stream())));
-        identity.hashesOfDatabases(writtenBranches()).forEach(own::add);
-        all.add(new Participant(ownSession, own));
+        Set<ResourceName> inBranches = writtenBranches();
+        Set<ResourceName> written = new LinkedHashSet<>(hasUnflushedChanges ? identity.resources() : inBranches);
+        written.addAll(assumedWritten);
+        all.add(new Participant(ownSession, identity.hashesForHeaders(written, inBranches)));
         synchronized (this) {
             writeHashesBySession.forEach((session, hashes) -> all.add(new Participant(session, hashes)));
         }
@@ -112,7 +113,7 @@ public final class Participants {
 
     /** Whether this process may have changes that another instance of its service would not see. */
     public boolean hasWritten() {
-        return writtenResources().findAny().isPresent();
+        return !(hasUnflushedChanges ? identity.resources() : writtenBranches()).isEmpty();
     }
 
     /** Returns the resources that this process uses, and in whose databases another one has written. */
@@ -120,29 +121,34 @@ public final class Participants {
         if (writeHashesBySession.isEmpty()) {
             return List.of();
         }
-        return branches.all().stream()
-                .filter(branch -> isWrittenByOthers(branch.resource(), branch.branch()))
-                .map(Enlistment::resource)
-                .toList();
+        List<ResourceName> shared = new ArrayList<>();
+        for (Enlistment branch : branches.all()) {
+            if (isWrittenByOthers(branch.resource(), branch.branch())) {
+                shared.add(branch.resource());
+            }
+        }
+        return shared;
     }
 
     /** Whether this is the branch of a database in which another process has written. */
     synchronized boolean isWrittenByOthers(ResourceName resource, Branch branch) {
-        return branch instanceof JdbcBranch
-                && identity.hashesOfDatabase(resource).anyMatch(this::isWrittenByOther);
+        if (branch instanceof JdbcBranch) {
+            for (Set<Integer> written : writeHashesBySession.values()) {
+                if (!Collections.disjoint(written, identity.hashesOfDatabase(resource))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
-    private boolean isWrittenByOther(Integer hash) {
-        return writeHashesBySession.values().stream().anyMatch(written -> written.contains(hash));
-    }
-
-    private Stream<ResourceName> writtenResources() {
-        return hasUnflushedChanges ? identity.resources().stream() : writtenBranches();
-    }
-
-    private Stream<ResourceName> writtenBranches() {
-        return branches.all().stream()
-                .filter(branch -> !branch.branch().looksReadOnly())
-                .map(Enlistment::resource);
+    private Set<ResourceName> writtenBranches() {
+        Set<ResourceName> written = new LinkedHashSet<>();
+        for (Enlistment branch : branches.all()) {
+            if (!branch.branch().looksReadOnly()) {
+                written.add(branch.resource());
+            }
+        }
+        return written;
     }
 }

@@ -5,11 +5,18 @@ import io.nemcon.client.context.ServiceCall;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.ResourceName;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +39,22 @@ public final class ServiceIdentity {
     /** Takes the place of a name in the hash of a database. */
     private static final String ANY_SERVICE = "\n";
 
+    /** The most resources whose hashes are kept. */
+    private static final int KEPT_MAX = 1_000;
+
+    /**
+     * The hashes of one resource, and the service name and places from which they were computed.
+     *
+     * @param ofInstance those by which the instances of this service recognize each other
+     */
+    private record Hashes(
+            @Nullable String serviceName,
+            List<String> places,
+            List<Integer> ofInstance,
+            int withoutServiceName,
+            List<Integer> ofDatabase) {}
+
+    private final Map<ResourceName, Hashes> kept = new ConcurrentHashMap<>();
     private final String clientName;
     private final Sessions sessions;
     private volatile @Nullable String serviceName;
@@ -56,64 +79,97 @@ public final class ServiceIdentity {
 
     /** Returns the hashes by which the leader recognizes the instances of this service. */
     public List<Integer> hashesForAdmission() {
-        return resources().stream()
-                .sorted()
-                .limit(RESOURCES_MAX)
-                .flatMap(this::hashesOf)
-                .distinct()
-                .toList();
+        Set<Integer> hashes = new LinkedHashSet<>();
+        for (ResourceName resource : firstOf(new TreeSet<>(resources()))) {
+            hashes.addAll(hashesOf(resource).ofInstance());
+        }
+        return List.copyOf(hashes);
     }
 
     /**
-     * Returns the hashes with which request and reply headers state that this process has written in these resources.
+     * Returns the hashes with which request and reply headers state where this process has written.
+     *
+     * @param ofInstance the resources that other instances of this service have to stay out of
+     * @param databases the resources whose databases are named to all services
      */
-    Set<Integer> hashesForHeaders(Stream<ResourceName> written) {
-        return written.distinct()
-                .limit(RESOURCES_MAX)
-                .flatMap(resource -> Stream.concat(
-                        hashesOf(resource),
-                        serviceName == null ? Stream.of(hashWithoutServiceName(resource)) : Stream.empty()))
-                .collect(Collectors.toSet());
+    Set<Integer> hashesForHeaders(Set<ResourceName> ofInstance, Set<ResourceName> databases) {
+        Set<Integer> all = new HashSet<>();
+        for (ResourceName resource : firstOf(ofInstance)) {
+            Hashes hashes = hashesOf(resource);
+            all.addAll(hashes.ofInstance());
+            if (hashes.serviceName() == null) {
+                all.add(hashes.withoutServiceName());
+            }
+        }
+        for (ResourceName resource : firstOf(databases)) {
+            all.add(hashesOfDatabase(resource).get(0));
+        }
+        return all;
+    }
+
+    private static Collection<ResourceName> firstOf(Set<ResourceName> resources) {
+        return resources.size() <= RESOURCES_MAX
+                ? resources
+                : resources.stream().limit(RESOURCES_MAX).toList();
     }
 
     /** Whether the participant is an instance of this service and has written. */
     public boolean isWritingInstance(Participant other) {
-        return resources().stream().flatMap(this::hashesOf).anyMatch(other.written()::contains);
+        for (ResourceName resource : resources()) {
+            if (!Collections.disjoint(other.written(), hashesOf(resource).ofInstance())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
      * Returns a resource of this process in which the participant has written, if that participant has no service name.
      */
     public Optional<ResourceName> resourceSharedWithUnnamedService(Participant other) {
-        return resources().stream()
-                .filter(resource -> other.written().contains(hashWithoutServiceName(resource)))
-                .findFirst();
-    }
-
-    /** Returns the hashes with which headers state a write in these databases, whatever the service is called. */
-    Stream<Integer> hashesOfDatabases(Stream<ResourceName> written) {
-        return written.distinct().limit(RESOURCES_MAX).flatMap(resource -> hashesOfDatabase(resource)
-                .limit(1));
+        for (ResourceName resource : resources()) {
+            Hashes hashes = hashesOf(resource);
+            if (other.written().contains(hashes.withoutServiceName())) {
+                return Collections.disjoint(other.written(), hashes.ofDatabase())
+                        ? Optional.empty()
+                        : Optional.of(resource);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the hashes by which another process may know the resource's database, the most exact one first. */
-    public Stream<Integer> hashesOfDatabase(ResourceName resource) {
-        return Stream.concat(sessions.placesOf(resource).stream(), Stream.of(resource.value()))
-                .map(database -> hash(ANY_SERVICE, database));
+    List<Integer> hashesOfDatabase(ResourceName resource) {
+        return hashesOf(resource).ofDatabase();
     }
 
-    private Stream<Integer> hashesOf(ResourceName resource) {
-        int byClientName = hash(clientName, resource.value());
+    /** Each call needs these several times, and they change only with the service name or after a failover. */
+    private Hashes hashesOf(ResourceName resource) {
         String service = serviceName;
-        if (service == null) {
-            return Stream.of(byClientName);
+        List<String> places = sessions.placesOf(resource);
+        Hashes hashes = kept.get(resource);
+        if (hashes == null
+                || !Objects.equals(hashes.serviceName(), service)
+                || !hashes.places().equals(places)) {
+            hashes = computeHashes(resource.value(), service, places);
+            if (kept.size() >= KEPT_MAX) {
+                kept.clear();
+            }
+            kept.put(resource, hashes);
         }
-        Stream<Integer> byDatabase = sessions.placesOf(resource).stream().map(databaseId -> hash(service, databaseId));
-        return Stream.concat(Stream.of(byClientName, hash(service, resource.value())), byDatabase);
+        return hashes;
     }
 
-    private static int hashWithoutServiceName(ResourceName resource) {
-        return hash("", resource.value());
+    private Hashes computeHashes(String resource, @Nullable String service, List<String> places) {
+        List<Integer> ofInstance = new ArrayList<>(List.of(hash(clientName, resource)));
+        if (service != null) {
+            ofInstance.add(hash(service, resource));
+            places.forEach(place -> ofInstance.add(hash(service, place)));
+        }
+        List<Integer> ofDatabase = Stream.concat(places.stream(), Stream.of(resource))
+                .map(database -> hash(ANY_SERVICE, database))
+                .toList();
+        return new Hashes(service, places, List.copyOf(ofInstance), hash("", resource), ofDatabase);
     }
 
     private static int hash(String name, String resource) {

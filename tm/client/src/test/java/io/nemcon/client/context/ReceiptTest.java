@@ -31,6 +31,16 @@ class ReceiptTest {
     }
 
     @Test
+    void theHeaderHasTheFormThatEarlierReleasesRead() {
+        List<Participant> participants = List.of(new Participant(new SessionId(4096), Set.of(7, -1)));
+
+        assertThat(new Receipt(1, Receipt.Kind.JOINED, participants).toHeader())
+                .isEqualTo("0000000000000001-joined-1000.ffffffff.00000007");
+        assertThat(new Receipt(1, Receipt.Kind.STOPPING).toHeader()).isEqualTo("0000000000000001-stopping-");
+        assertThat(new Receipt(1, Receipt.Kind.MISDIRECTED).toHeader()).isEqualTo("0000000000000001-misdirected-");
+    }
+
+    @Test
     void earlierReleasesReadAnIndependentCallAsDeclined() {
         String declined = new Receipt(CALL.number(), Receipt.Kind.DECLINED).toHeader();
         String independent = new Receipt(CALL.number(), Receipt.Kind.INDEPENDENT).toHeader();
@@ -48,7 +58,21 @@ class ReceiptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0", "_", "x", "ffffffffffffffff", "1.", "1.123", "1.000000001", "-1"})
+    @ValueSource(
+            strings = {
+                "",
+                "0",
+                "_",
+                "x",
+                "ffffffffffffffff",
+                "1.",
+                "1.123",
+                "1.000000001",
+                "-1",
+                "01",
+                "B",
+                "1.0000000F"
+            })
     void aParticipantThatCanNotBeReadIsSkipped(String participant) {
         String header = CALL.numberHeader() + "-" + participant + "_a";
 

@@ -462,6 +462,20 @@ class ServiceCallGuaranteesTest {
         assertThat(events).containsExactly("other shard");
     }
 
+    @Test
+    void serviceInstanceIsRecognizedByTheDatabaseThatItHasMovedToSinceItsLastCall() throws Exception {
+        Nemcon first = startNamedStockInstance(SHELF.value(), "east");
+        Nemcon moved = startNamedStockInstance("stock-2", "west");
+        orders.transactionManager().begin();
+        callService(orders, first, true, workThatEnlistsBranch(first));
+        callService(orders, moved, true, scope -> {});
+
+        moved.agentPort().databaseFound(new ResourceName("stock-2"), "east");
+
+        assertThatThrownBy(() -> callService(orders, moved, true, scope -> {}))
+                .hasMessageContaining("second instance of 'stock'");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void secondServiceInstanceRefusesJoinOnlyAfterFirstHasWritten(boolean withoutHeader) throws Exception {
