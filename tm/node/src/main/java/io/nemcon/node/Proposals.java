@@ -1,9 +1,11 @@
 package io.nemcon.node;
 
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Entry;
 import io.nemcon.core.protocol.EntryCodec;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.host.NeededTimer;
 import io.nemcon.node.log.ReplicatedLog.ProposeCallback;
@@ -272,6 +274,15 @@ final class Proposals {
         send();
     }
 
+    /** A commit under locks, and any abort, may change the holder of a lock and so the leader of an election. */
+    private static boolean concernsOnlyItsTransaction(Command command) {
+        return command instanceof Command.FromSession request
+                && (request.body() instanceof SessionCommand.Join
+                        || (request.body() instanceof SessionCommand.Decide decide
+                                && decide.decision() == Decision.COMMIT
+                                && decide.tokens().isEmpty()));
+    }
+
     private final class Sent implements ProposeCallback {
 
         private final List<Waiting> batch;
@@ -314,6 +325,11 @@ final class Proposals {
                     others.get(i).result().complete(theirs.get(i));
                 }
             });
+        }
+
+        @Override
+        public boolean mayBeWatched() {
+            return !entry.commands().stream().allMatch(Proposals::concernsOnlyItsTransaction);
         }
 
         @Override

@@ -2,9 +2,16 @@ package io.nemcon.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.core.id.GroupId;
+import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.EntryCodec;
+import io.nemcon.core.protocol.Reason;
+import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.ReplicatedLog;
@@ -24,6 +31,7 @@ class ProposalsTest {
 
     private static final LoggedCommand COMMAND =
             LoggedCommand.of(new Command.OpenSession(7, 1, SessionKind.CLIENT, "app", 10_000));
+    private static final Gtrid GTRID = new Gtrid(new GroupId(1), 1, new SessionId(7), 1);
     private static final Result DONE = new Result.Done();
 
     private long nanos;
@@ -111,6 +119,31 @@ class ProposalsTest {
         propose(16);
 
         assertThat(entries).containsExactly(16);
+    }
+
+    @Test
+    void onlyEntriesWithNothingButJoinsAndCommitsWithoutLocksAreUnwatched() {
+        SessionCommand join = new SessionCommand.Join(GTRID);
+
+        assertThat(mayBeWatched(join, decide(Decision.COMMIT, List.of()))).isFalse();
+        assertThat(mayBeWatched(join, decide(Decision.COMMIT, List.of(5L)))).isTrue();
+        assertThat(mayBeWatched(join, decide(Decision.ABORT, List.of()))).isTrue();
+        assertThat(mayBeWatched(new SessionCommand.Finished(List.of()), join)).isTrue();
+    }
+
+    private static SessionCommand decide(Decision decision, List<Long> tokens) {
+        Reason reason = decision == Decision.COMMIT ? Reason.NONE : Reason.APPLICATION;
+        return new SessionCommand.Decide(GTRID, decision, reason, List.of(), List.of(), tokens);
+    }
+
+    /** Has both commands committed in one entry, and returns what the log is told about it. */
+    private boolean mayBeWatched(SessionCommand first, SessionCommand second) {
+        RequestHeader header = new RequestHeader(GTRID.session(), 0, 0, 0);
+        proposals.propose(LoggedCommand.of(new Command.FromSession(header, first)), 1, () -> true);
+        proposals.proposeOwn(LoggedCommand.of(new Command.FromSession(header, second)), 1);
+        boolean watched = underWay.element().mayBeWatched();
+        oldestIsDurable();
+        return watched;
     }
 
     @Test

@@ -78,6 +78,11 @@ public interface ReplicatedLog extends AutoCloseable {
         void committed(long index, List<Result> results);
 
         void failed(ProposeFailure failure, String why);
+
+        /** Whether a client may watch for the entry's effect at a follower, which should then learn of it at once. */
+        default boolean mayBeWatched() {
+            return true;
+        }
     }
 
     /** Answer to a read. One of its methods is called, once. */

@@ -38,6 +38,11 @@ record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements
             public void failed(ProposeFailure failure, String why) {
                 callback.failed(failure, why);
             }
+
+            @Override
+            public boolean mayBeWatched() {
+                return callback.mayBeWatched();
+            }
         });
     }
 

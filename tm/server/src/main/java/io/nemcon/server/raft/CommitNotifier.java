@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * Tells followers at once that an entry is committed. They learn how far the log is committed from the leader's next
  * message (Raft 5.3). If no entry follows, that is a heartbeat, a third of electionTimeout later, and reads and watches
  * at followers are late by as much. So when entries pause, the leader asks for a read index: for that JRaft sends its
- * voters a heartbeat at once. Observers wait for the regular one. Thread-safe.
+ * voters a heartbeat at once. Observers wait for the regular one. So do voters after an entry that nobody can watch for,
+ * such as a plain commit: a read that needs it makes its node ask the leader. Thread-safe.
  */
 final class CommitNotifier {
 
@@ -34,7 +35,7 @@ final class CommitNotifier {
     private final ScheduledExecutorService timer;
     private final LongSupplier nanoTime;
 
-    /** Index of the newest committed entry that this node proposed. Written on the apply thread. */
+    /** Index of the newest committed entry that followers are to be told of. Written on the apply thread. */
     private volatile long newest;
 
     /** When {@link #newest} was committed. Apply thread only. */
@@ -42,6 +43,12 @@ final class CommitNotifier {
 
     /** Time without a new entry after which followers are told. Written on the apply thread. */
     private volatile long pauseMs = PAUSE_MS;
+
+    /**
+     * How many of the next entries were under way when the last watched one was committed. A late voter may acknowledge
+     * that one together with them, and they do not tell it of the commit. Apply thread only.
+     */
+    private int accompanying;
 
     /** Whether {@link #look} is scheduled. */
     private final AtomicBoolean looking = new AtomicBoolean();
@@ -53,8 +60,16 @@ final class CommitNotifier {
         this.newestNs = nanoTime.getAsLong() - CLOSE_NS;
     }
 
-    /** Called on the apply thread when an entry that this node proposed was applied. */
-    void committed(long index) {
+    /**
+     * Called on the apply thread when an entry that this node proposed was applied.
+     *
+     * @param underWay the number of later entries that are proposed already
+     */
+    void committed(long index, boolean mayBeWatched, int underWay) {
+        if (!mayBeWatched && accompanying == 0) {
+            return;
+        }
+        accompanying = mayBeWatched ? underWay : accompanying - 1;
         long nowNs = nanoTime.getAsLong();
         pauseMs = nowNs - newestNs < CLOSE_NS ? PAUSE_OF_MANY_MS : PAUSE_MS;
         newestNs = nowNs;

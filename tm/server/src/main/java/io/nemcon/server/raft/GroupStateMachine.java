@@ -133,7 +133,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         List<Result> results = listener.onCommitted(entry.index(), entry.term(), entry.bytes());
         if (entry.proposal() != null) {
             proposals.committed(entry.proposal(), entry.index(), results);
-            notifier.committed(entry.index());
+            notifier.committed(entry.index(), entry.proposal().callback().mayBeWatched(), proposals.count());
         }
         if (pace.isDueWith(entry.bytes().length)) {
             try {

@@ -52,6 +52,11 @@ final class OpenProposals {
         }
     }
 
+    /** Returns the number of proposals that have no answer yet. */
+    int count() {
+        return count.get();
+    }
+
     /** Called when JRaft gave the proposal up. */
     void failed(Proposal proposal, Status status) {
         apply.submit(() -> fail(proposal, meaningOf(status), status.getErrorMsg()));

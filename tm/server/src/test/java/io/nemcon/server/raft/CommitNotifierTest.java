@@ -48,8 +48,8 @@ class CommitNotifierTest {
 
     @Test
     void followersAreToldOnceWhenEntriesPause() {
-        notifier.committed(7);
-        notifier.committed(8);
+        notifier.committed(7, true, 0);
+        notifier.committed(8, true, 0);
         pass();
         verifyNoInteractions(node); // The next entry may come, as the last one did.
 
@@ -57,7 +57,7 @@ class CommitNotifierTest {
         verify(node).readIndex(any(), any());
         assertThat(due).as("nothing more is to be told").isEmpty();
 
-        notifier.committed(9);
+        notifier.committed(9, true, 0);
         pass();
         verify(node, times(2)).readIndex(any(), any());
         verifyNoMoreInteractions(node);
@@ -66,22 +66,45 @@ class CommitNotifierTest {
     /** Each time they are told costs as much as an entry. */
     @Test
     void whereEntriesFollowEachOtherCloselyAPauseIsLonger() {
-        notifier.committed(1);
+        notifier.committed(1, true, 0);
         pass();
         nanos += TimeUnit.MILLISECONDS.toNanos(2);
-        notifier.committed(2);
+        notifier.committed(2, true, 0);
         pass();
         nanos += TimeUnit.MILLISECONDS.toNanos(50);
-        notifier.committed(3);
+        notifier.committed(3, true, 0);
 
         assertThat(pausesMs).containsExactly(1L, 5L, 1L);
+    }
+
+    @Test
+    void anEntryThatNobodyCanWatchForCostsNoHeartbeat() {
+        notifier.committed(7, false, 0);
+        notifier.acknowledged(7);
+
+        assertThat(due).isEmpty();
+    }
+
+    @Test
+    void aFollowerThatAcknowledgesAWatchedEntryTogetherWithTheNextGetsAHeartbeat() {
+        notifier.committed(7, true, 1);
+        pass();
+        notifier.committed(8, false, 0);
+        pass();
+        notifier.committed(9, false, 0);
+        assertThat(due).as("entry 9 has told of the commit of entry 7").isEmpty();
+
+        notifier.acknowledged(8);
+        pass();
+
+        verify(node, times(3)).readIndex(any(), any());
     }
 
     @Test
     void aFollowerThatAcknowledgesAfterTheHeartbeatGetsAnotherOne() {
         notifier.acknowledged(7);
         assertThat(due).as("heartbeats before the commit").isEmpty();
-        notifier.committed(7);
+        notifier.committed(7, true, 0);
         pass();
 
         notifier.acknowledged(7);
