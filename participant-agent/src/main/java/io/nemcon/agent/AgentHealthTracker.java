@@ -28,6 +28,7 @@ final class AgentHealthTracker {
             String resourceFailure,
             @Nullable Long activeSinceNanos,
             @Nullable Long lastScanNanos,
+            @Nullable Long lastOnScheduleNanos,
             long logIndex,
             int unfinishedBranchCount,
             @Nullable Long oldestUnfinishedSinceNanos,
@@ -47,6 +48,10 @@ final class AgentHealthTracker {
     private String resourceFailure = "";
     private @Nullable Long activeSinceNanos;
     private @Nullable Long lastScanNanos;
+
+    /** When the agent last scanned, or found that no scan was due. */
+    private @Nullable Long lastOnScheduleNanos;
+
     private long logIndex;
     private int unfinishedBranchCount;
     private @Nullable Long oldestUnfinishedSinceNanos;
@@ -122,7 +127,12 @@ final class AgentHealthTracker {
 
     void recordScan() {
         lastScanNanos = clockNanos.getAsLong();
+        lastOnScheduleNanos = lastScanNanos;
         resourceFailure = "";
+    }
+
+    void recordNoScanDue() {
+        lastOnScheduleNanos = clockNanos.getAsLong();
     }
 
     /** @param ageMs age of the oldest prepared branch; negative if there is none */
@@ -202,6 +212,7 @@ final class AgentHealthTracker {
                 resourceFailure,
                 activeSinceNanos,
                 lastScanNanos,
+                lastOnScheduleNanos,
                 logIndex,
                 unfinishedBranchCount,
                 oldestUnfinishedSinceNanos,
@@ -254,7 +265,8 @@ final class AgentHealthTracker {
     }
 
     /**
-     * Returns the time since the last scan, or since the agent became active if that was later; 0 if it is not active.
+     * Returns the time since the agent was last on schedule, or since it became active if that was later; 0 if it is not
+     * active.
      */
     private static long timeWithoutScanMs(Snapshot snapshot, long nowNanos) {
         Long since = snapshot.activeSinceNanos;
@@ -262,7 +274,8 @@ final class AgentHealthTracker {
             return 0;
         }
         long activeMs = ageMs(since, nowNanos);
-        return snapshot.lastScanNanos == null ? activeMs : Math.min(activeMs, ageMs(snapshot.lastScanNanos, nowNanos));
+        Long onSchedule = snapshot.lastOnScheduleNanos;
+        return onSchedule == null ? activeMs : Math.min(activeMs, ageMs(onSchedule, nowNanos));
     }
 
     private static long ageMs(@Nullable Long sinceNanos, long nowNanos) {

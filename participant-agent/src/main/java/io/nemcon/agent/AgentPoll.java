@@ -20,14 +20,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Notifications may get lost, and an agent that is replaced by another one gets none. The poll is therefore the
  * reliable way for an agent to learn that its role (active or standby) has changed, that its resource is suspended, or
- * that work has arrived while it is in idle mode.
+ * that work has arrived while it is idle.
  */
 final class AgentPoll {
 
+    /** The interval in a process without an active agent, and after a failure. */
     static final long INTERVAL_MS = 10_000;
-
-    /** If a process has more active agents than this, those of idle resources scan less often. See {@link ScanPace}. */
-    static final int FULL_RATE_AGENTS_MAX = 16;
 
     /** A fallback timeout for one poll. Normally the channel's own deadline expires first. */
     private static final long TIMEOUT_MS = 60_000;
@@ -47,7 +45,7 @@ final class AgentPoll {
     }
 
     void start() {
-        schedulePoll(INTERVAL_MS);
+        schedulePoll(ScanPace.INTERVAL_MS);
     }
 
     private void schedulePoll(long delayMs) {
@@ -83,16 +81,12 @@ final class AgentPoll {
         return port.query(query);
     }
 
-    /**
-     * Passes each agent its state. If agents may go idle, the poll replaces their frequent recovery rounds, so it runs
-     * at the interval of those rounds.
-     */
+    /** Passes each agent its state. For an idle agent the poll replaces the frequent rounds, so it has their interval. */
     private void onResponse(List<ResourceAgent> polledAgents, List<Answer.AgentState> states) {
-        boolean idleModeAllowed =
-                states.stream().filter(Answer.AgentState::active).count() > FULL_RATE_AGENTS_MAX;
-        schedulePoll(idleModeAllowed ? ScanPace.INTERVAL_MS : INTERVAL_MS);
+        boolean anyActive = states.stream().anyMatch(Answer.AgentState::active);
+        schedulePoll(anyActive ? ScanPace.INTERVAL_MS : INTERVAL_MS);
         for (int i = 0; i < polledAgents.size(); i++) {
-            polledAgents.get(i).onPollResponse(states.get(i), idleModeAllowed);
+            polledAgents.get(i).onPollResponse(states.get(i), polledAgents.size() == 1);
         }
     }
 

@@ -67,8 +67,12 @@ final class CommitCounter {
         this.job = threads.addJob(this::run);
     }
 
-    void start() {
-        database.start(job::wake);
+    /** @param onCommit is called at the first commit after each step, and must not block */
+    void start(Runnable onCommit) {
+        database.start(() -> {
+            job.wake();
+            onCommit.run();
+        });
     }
 
     /** Called while an incident says that the database has lost commits, so that they are not reported again later. */

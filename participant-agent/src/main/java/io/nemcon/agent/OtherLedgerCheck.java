@@ -24,7 +24,7 @@ final class OtherLedgerCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherLedgerCheck.class);
 
-    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long INTERVAL_MS = 10_000;
 
     private static final RiskKind RISK = RiskKind.SHARED_EMBEDDED_LEDGER;
 
@@ -58,13 +58,18 @@ final class OtherLedgerCheck {
         return warning;
     }
 
+    /** Whether this ledger grants locks, so that its signs have to be renewed even while its agent is idle. */
+    boolean takesLocks() {
+        return takesLocks;
+    }
+
     /** Renews this ledger's signs, which end with a broken connection. Agent thread only. */
     void runIfDue(GroupId own) {
         long nowNanos = port.host().nanoTime();
         if (nowNanos - nextCheckNanos < 0) {
             return;
         }
-        nextCheckNanos = nowNanos + INTERVAL_NANOS;
+        nextCheckNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
         try {
             Sighting other = signs.announce(connectedSign, own);
             updateWarning(other.found() && risks.hasSeveralResources());

@@ -202,6 +202,9 @@ public final class ParticipantAgent implements AutoCloseable {
     public <X extends Exception> String refusal(ResourceName resource, Position<X> position, ServerQuestion<X> server)
             throws X {
         ResourceAgent agent = agents.get(resource);
+        if (agent != null) {
+            agent.onActivity(); // A server that was restarted may have branches again that were finished before.
+        }
         try {
             CoordinatorCalls coordinator = position.showsLostCommits()
                     ? new CoordinatorCalls(port)

@@ -231,6 +231,11 @@ final class RecoveryRound {
         return awaitsLastResource;
     }
 
+    /** Whether the resource had prepared branches, or the coordinator had work for this round. */
+    boolean hadWork() {
+        return preparedCount > 0 || fullScanRequested || !unfinishedBranches.isEmpty();
+    }
+
     /** Returns how many prepared branches the resource has listed. */
     int preparedCount() {
         return preparedCount;

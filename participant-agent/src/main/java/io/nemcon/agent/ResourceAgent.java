@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.agent.internal.OnlyResource;
 import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The recovery agent of one resource. It registers with the coordinator and, while it is the active agent, runs a
- * recovery round every few seconds and whenever it is woken. A failed round is repeated; only {@link #close} ends the
+ * recovery round whenever it is woken and as {@link ScanPace} says. A failed round is repeated; only {@link #close} ends the
  * agent. It registers again only if its role may have changed, which {@link AgentPoll} detects.
  *
  * <p>A round first does the work that releases locks: it finishes prepared branches, and looks up the outcomes of
@@ -239,7 +240,8 @@ final class ResourceAgent implements AutoCloseable {
         this.noPurgeBeforeNanos = host.nanoTime();
         this.lastPreparedCountNanos = host.nanoTime() - PREPARED_COUNT_INTERVAL_NANOS;
         this.lastStandbyScanNanos = host.nanoTime() - STANDBY_SCAN_INTERVAL_NANOS;
-        this.scanPace = new ScanPace(host);
+        this.scanPace =
+                new ScanPace(host, port.isEmbedded(), resource instanceof OnlyResource only && only.isOnlyResource());
         this.evidenceLookup = new EvidenceLookup(host, resource, foreignBranches);
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
         this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
@@ -273,7 +275,7 @@ final class ResourceAgent implements AutoCloseable {
             redoShipping.start();
         }
         if (commitCounter != null) {
-            commitCounter.start();
+            commitCounter.start(this::onActivity);
         }
     }
 
@@ -300,7 +302,15 @@ final class ResourceAgent implements AutoCloseable {
 
     /** Wakes this agent to run the evidence lookups that are pending in {@link ForeignBranches}. Never blocks. */
     void wakeForEvidenceLookup() {
+        scanPace.recordActivity();
         job.wake();
+    }
+
+    /** Makes an idle agent scan frequently again, because a branch may be left prepared. Never blocks. */
+    void onActivity() {
+        if (scanPace.recordActivity()) {
+            job.wake();
+        }
     }
 
     /** Like {@link #wake}, for a notification that does not concern a standby agent. */
@@ -318,16 +328,16 @@ final class ResourceAgent implements AutoCloseable {
     }
 
     /** Handles the coordinator's response to a poll, and starts a round if the state has changed. Never blocks. */
-    void onPollResponse(Answer.AgentState state, boolean idleModeAllowed) {
+    void onPollResponse(Answer.AgentState state, boolean onlyAgent) {
         if (state.active() && isRoundOverdue()) {
             stepDownUntilRoundEnds();
             return;
         }
-        boolean idleModeEnded = scanPace.onPollResponse(state, idleModeAllowed);
+        boolean noLongerIdle = scanPace.onPollResponse(state, onlyAgent);
         long incident = state.standing().incident();
         if (stepDownReason.isEmpty() && (!state.registered() || state.active() != active)) {
             registerAgain();
-        } else if (idleModeEnded || (incident != 0 && incident != suspendingIncidentId)) {
+        } else if (noLongerIdle || (incident != 0 && incident != suspendingIncidentId)) {
             job.wake();
         }
     }
@@ -381,7 +391,11 @@ final class ResourceAgent implements AutoCloseable {
             resource.close();
         }
         health.publish();
-        healthReporter.reportIfDue(health.publishedHealth());
+        VitalSigns vitals = health.publishedHealth();
+        healthReporter.reportIfDue(vitals);
+        if (active && !vitals.isHealthy()) {
+            onActivity(); // Only a full round notices that a fault has ended.
+        }
         return waitMs;
     }
 
@@ -391,6 +405,7 @@ final class ResourceAgent implements AutoCloseable {
             boolean notified = processNotifications();
             long incident = new RestoreDetector(coordinator, port).findOpenRestoreIncident(resource.name());
             if (incident != 0) {
+                scanPace.recordActivity();
                 suspendingIncidentId = incident;
                 counterRow.lossIsKnown();
                 if (commitCounter != null) {
@@ -413,7 +428,11 @@ final class ResourceAgent implements AutoCloseable {
             if (registers || notified) {
                 reportOnPrimary();
             }
-            int remaining = active && !tryIdleScan() ? runRecoveryRound(incident != 0) : 0;
+            ScanPace.Step step = scanPace.nextStep();
+            if (active && step == ScanPace.Step.NOTHING) {
+                return pause();
+            }
+            int remaining = active && !tryIdleScan(step) ? runRecoveryRound(incident != 0) : 0;
             if (!active && !maybeSubstituteForActiveAgent(incident != 0)) {
                 finishNeglectedBranches(incident != 0);
             }
@@ -423,14 +442,23 @@ final class ResourceAgent implements AutoCloseable {
                 return substitutingForActiveAgent ? ROUND_INTERVAL_AFTER_DISCONNECT_MS : standbyWaitMs();
             }
             health.recordRoundCompleted();
+            scanPace.recordScan();
             if (remaining == 0) {
-                return scanPace.nextWaitMs();
+                return nextWaitMs();
             }
             scanPace.recordActivity();
             return disconnectedSessions.recentlyDisconnected().isEmpty()
                     ? ROUND_INTERVAL_WHILE_BUSY_MS
                     : ROUND_INTERVAL_AFTER_DISCONNECT_MS;
         } catch (ResourceUnreachableException unreachable) {
+            if (scanPace.recordFailedScan()) {
+                LOG.debug(
+                        "resource {}: its agent replaces a connection that it has not used for long",
+                        name(),
+                        unreachable);
+                mayHaveBeenDown = true;
+                return 0;
+            }
             health.recordResourceFailure(String.valueOf(unreachable.getMessage()));
             failureLogger.onFailure(unreachable);
         } catch (GroupUnreachableException unreachable) {
@@ -448,6 +476,20 @@ final class ResourceAgent implements AutoCloseable {
         health.recordRoundFailed();
         scanPace.recordActivity();
         return RETRY_DELAY_MS;
+    }
+
+    /** Leaves the resource alone, except for the signs that protect an embedded ledger's locks. */
+    private long pause() {
+        health.recordNoScanDue();
+        if (groupId != null && otherLedgerCheck != null && otherLedgerCheck.takesLocks()) {
+            otherLedgerCheck.runIfDue(groupId);
+        }
+        return nextWaitMs();
+    }
+
+    private long nextWaitMs() {
+        boolean renewsSigns = otherLedgerCheck != null && otherLedgerCheck.takesLocks();
+        return renewsSigns ? Math.min(scanPace.nextWaitMs(), OtherLedgerCheck.INTERVAL_MS) : scanPace.nextWaitMs();
     }
 
     /**
@@ -517,12 +559,10 @@ final class ResourceAgent implements AutoCloseable {
         return notified;
     }
 
-    /**
-     * Lists the prepared branches if this agent is in idle mode. Returns true if it did so and found none, so that no
-     * full round is needed.
-     */
-    private boolean tryIdleScan() throws ResourceUnreachableException {
-        if (!scanPace.canSkipFullRound()
+    /** Returns true if the step was to list the prepared branches and there are none, so that no full round is needed. */
+    private boolean tryIdleScan(ScanPace.Step step) throws ResourceUnreachableException {
+        if (step != ScanPace.Step.LIST_PREPARED
+                || resource.mayBeSetBack()
                 || obstacleHandover.isObstructed()
                 || !RecoveryRound.listPreparedIn(resource).isEmpty()
                 || !resource.otherModes().obstacle().isEmpty()) {
@@ -617,7 +657,9 @@ final class ResourceAgent implements AutoCloseable {
                 restored);
         // Taking over early is safe only if the branches of the configured mode have commit markers too.
         int remaining = round.run(resource.hasWitness() ? disconnectedSessions.recentlyDisconnected() : Set.of());
-        scanPace.recordFullRound(round.preparedCount());
+        if (round.hadWork()) {
+            scanPace.recordActivity();
+        }
         if (commitsOfOthers != null) {
             commitsOfOthers.onRound(round);
         }
@@ -760,6 +802,7 @@ final class ResourceAgent implements AutoCloseable {
                 "resource {} is left to the agents of other processes, because this agent can't recover it: {}",
                 resource.name(),
                 reason);
+        scanPace.recordActivity();
         stepDownReason = reason;
         steppedDownNanos = host.nanoTime();
         mustRegister = true;

@@ -45,6 +45,9 @@ final class FakeClientProcess implements AgentPort {
 
     volatile Host host = Host.real();
 
+    /** Whether its agents take the ledger for one that no other process uses. */
+    volatile boolean embedded;
+
     /** Whether notifications for its agents get lost. */
     volatile boolean dropNotifications;
 
@@ -93,6 +96,11 @@ final class FakeClientProcess implements AgentPort {
         session = ((Result.SessionOpened) opened).session();
         groupId = ((Answer.Status) awaitResult(channel.query(new Query.Status()))).group();
         channel.heartbeat(session).get(20, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public boolean isEmbedded() {
+        return embedded;
     }
 
     Gtrid gtrid(long sequence) {

@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,13 +164,9 @@ class IdleAgentsIT {
     @Test
     void idleAgentRollsBackBranchesPreparedBeforeAndAfterApplicationWasKilled() throws Exception {
         ParticipantAgent agent = startAgentIn(firstProcess);
-        List<SimulatedDatabase> tenants = IntStream.range(0, AgentPoll.FULL_RATE_AGENTS_MAX + 1)
-                .mapToObj(number -> new SimulatedDatabase("tenant" + number))
-                .toList();
-        tenants.forEach(agent::register);
+        SimulatedDatabase tenant = new SimulatedDatabase("tenant");
+        agent.register(tenant);
         firstProcess.dropNotifications = true;
-        SimulatedDatabase tenant = tenants.get(0);
-
         awaitIdleMode(tenant);
         BranchId ofKilled = BranchId.of(secondProcess.gtrid(1), tenant.name(), 0);
         tenant.prepare(ofKilled, 0);
@@ -184,6 +179,60 @@ class IdleAgentsIT {
         eventually().until(() -> !tenant.isPrepared(late.toString()));
 
         assertThat(tenant.receivedCommands).containsExactly("rollback " + ofKilled, "rollback " + late);
+    }
+
+    @Test
+    void onlyDatabaseIsLeftAloneAndItsAgentStaysHealthy() {
+        SimulatedDatabase only = new SimulatedDatabase(ORDERS.value());
+        ParticipantAgent agent = startAgentOfOnly(only);
+        int scans = only.scanCount.get();
+
+        awaitPolls(firstProcess, 20);
+
+        assertThat(only.scanCount).hasValue(scans);
+        assertThat(agent.vitals().get(0).scannedAgoMs()).isGreaterThan(AgentHealthTracker.SCAN_AGE_MAX_MS);
+        assertThat(agent.vitals().get(0).faults()).isEmpty();
+    }
+
+    @Test
+    void onlyDatabaseIsScannedAgainForDecidedBranchAndLatePrepare() throws Exception {
+        SimulatedDatabase only = new SimulatedDatabase(ORDERS.value());
+        startAgentOfOnly(only);
+
+        BranchId decided = BranchId.of(firstProcess.gtrid(1), ORDERS, 0);
+        only.prepare(decided, 0);
+        FakeClientProcess.awaitResult(firstProcess.decideCommit(decided.gtrid(), only));
+        eventually().until(() -> !only.isPrepared(decided.toString()));
+        awaitIdleMode(only);
+        BranchId late = BranchId.of(firstProcess.gtrid(2), ORDERS, 0);
+        only.prepare(late, 6_000);
+
+        eventually().until(() -> !only.isPrepared(late.toString()));
+        assertThat(only.receivedCommands).containsExactly("commit " + decided, "rollback " + late);
+    }
+
+    @Test
+    void onlyDatabaseIsScannedAgainWhenItsRestartedServerIsAdmitted() {
+        SimulatedDatabase only = new SimulatedDatabase(ORDERS.value());
+        ParticipantAgent agent = startAgentOfOnly(only);
+        int scans = only.scanCount.get();
+
+        assertThat(agent.refusal(ORDERS, new PlacePosition<RuntimeException>(() -> null)))
+                .isEmpty();
+
+        eventually().until(() -> only.scanCount.get() > scans);
+    }
+
+    /** Returns when the agent has become idle. */
+    private ParticipantAgent startAgentOfOnly(SimulatedDatabase only) {
+        only.onlyResource = true;
+        firstProcess.embedded = true;
+        firstProcess.host = new FastHost();
+        ParticipantAgent agent = ParticipantAgent.of(firstProcess);
+        agents.add(agent);
+        agent.register(only);
+        eventually().until(() -> agent.vitals().get(0).scannedAgoMs() > 2 * ScanPace.INTERVAL_MS);
+        return agent;
     }
 
     /** Waits for a scan without the coordinator query that begins a full recovery round. */

@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.OnlyResource;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.GroupId;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory database with prepared branches, commit markers and error injection. Thread-safe. */
-final class SimulatedDatabase implements RecoverableResource {
+final class SimulatedDatabase implements RecoverableResource, OnlyResource {
 
     private final ResourceName name;
     private final Map<String, Listed> preparedBranches = new LinkedHashMap<>();
@@ -40,6 +41,7 @@ final class SimulatedDatabase implements RecoverableResource {
     volatile String identity = "";
     volatile String permanentError = "";
     volatile boolean identityUnverifiable;
+    volatile boolean onlyResource;
 
     /** Called for each check of a commit marker. */
     volatile Runnable onMarkerCheck = () -> {};
@@ -74,6 +76,11 @@ final class SimulatedDatabase implements RecoverableResource {
 
     synchronized boolean isPrepared(String text) {
         return preparedBranches.containsKey(text);
+    }
+
+    @Override
+    public boolean isOnlyResource() {
+        return onlyResource;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.WitnessedBranch;
+import io.nemcon.agent.internal.OnlyResource;
 import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * another.
  */
 public final class AllModesRecovery
-        implements RecoverableResource, BatchedMarkers, AgentsCounters.Owner, OtherLedgers.Owner {
+        implements RecoverableResource, BatchedMarkers, AgentsCounters.Owner, OtherLedgers.Owner, OnlyResource {
 
     private final ModeRecovery configured;
     private final SecondaryModes others;
@@ -55,6 +56,11 @@ public final class AllModesRecovery
     @Override
     public AgentsCounters counters() {
         return counters;
+    }
+
+    @Override
+    public boolean isOnlyResource() {
+        return configured.settings().isOnlyResource();
     }
 
     /** Returns the recovery of the configured mode alone. */
