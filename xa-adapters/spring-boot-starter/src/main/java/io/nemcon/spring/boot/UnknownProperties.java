@@ -176,7 +176,11 @@ final class UnknownProperties {
         try {
             for (URL file : Collections.list(loader.getResources(METADATA))) {
                 try (InputStream in = file.openStream()) {
-                    addPropertiesIn(new String(in.readAllBytes(), StandardCharsets.UTF_8), known);
+                    // Spring Boot's own files are large, and the names are ASCII, so nothing is decoded.
+                    String metadata = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+                    if (metadata.contains("\"nemcon.")) {
+                        addPropertiesIn(metadata, known);
+                    }
                 }
             }
         } catch (IOException unreadable) {

@@ -16,7 +16,9 @@ import java.util.List;
 public record LocalLogConfig(
         Path folder, long segmentBytesMax, int recordBytesMax, int queueMax, long snapshotAfterBytes) {
 
-    public static final long DEFAULT_SEGMENT_BYTES_MAX = 16L << 20;
+    /** Small, because each start of an application writes or reads a whole segment. */
+    public static final long DEFAULT_SEGMENT_BYTES_MAX = 4L << 20;
+
     public static final int DEFAULT_RECORD_BYTES_MAX = 1 << 20;
     public static final int DEFAULT_QUEUE_MAX = 8192;
     public static final long DEFAULT_SNAPSHOT_AFTER_BYTES = 32L << 20;

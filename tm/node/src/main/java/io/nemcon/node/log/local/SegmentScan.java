@@ -93,6 +93,9 @@ final class SegmentScan {
 
     private int dirtyEnd() {
         int dirty = bytes.limit();
+        while (dirty - Long.BYTES >= end && bytes.getLong(dirty - Long.BYTES) == 0) {
+            dirty -= Long.BYTES;
+        }
         while (dirty > end && bytes.get(dirty - 1) == 0) {
             dirty--;
         }
