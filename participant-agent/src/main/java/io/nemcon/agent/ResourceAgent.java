@@ -562,7 +562,6 @@ final class ResourceAgent implements AutoCloseable {
     /** Returns true if the step was to list the prepared branches and there are none, so that no full round is needed. */
     private boolean tryIdleScan(ScanPace.Step step) throws ResourceUnreachableException {
         if (step != ScanPace.Step.LIST_PREPARED
-                || resource.mayBeSetBack()
                 || obstacleHandover.isObstructed()
                 || !RecoveryRound.listPreparedIn(resource).isEmpty()
                 || !resource.otherModes().obstacle().isEmpty()) {
