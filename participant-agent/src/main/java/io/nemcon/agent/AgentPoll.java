@@ -53,7 +53,9 @@ final class AgentPoll {
     }
 
     private void poll() {
-        List<ResourceAgent> polledAgents = List.copyOf(agents);
+        // A poll that overtook a first registration would report that the agent is not registered.
+        List<ResourceAgent> polledAgents =
+                agents.stream().filter(ResourceAgent::hasRegistered).toList();
         SessionId session = port.session();
         if (session == null || polledAgents.isEmpty()) {
             polledAgents.forEach(ResourceAgent::registerAgain);
@@ -86,7 +88,7 @@ final class AgentPoll {
         boolean anyActive = states.stream().anyMatch(Answer.AgentState::active);
         schedulePoll(anyActive ? ScanPace.INTERVAL_MS : INTERVAL_MS);
         for (int i = 0; i < polledAgents.size(); i++) {
-            polledAgents.get(i).onPollResponse(states.get(i), polledAgents.size() == 1);
+            polledAgents.get(i).onPollResponse(states.get(i), agents.size() == 1);
         }
     }
 

@@ -174,6 +174,8 @@ final class ResourceAgent implements AutoCloseable {
     /** Whether this agent ever tried to register. */
     private volatile boolean registrationAttempted;
 
+    private volatile boolean hasRegistered;
+
     /** Created in the first round, because it needs the group's id. Agent thread only. */
     private @Nullable RecoveryProtocol protocol;
 
@@ -267,6 +269,11 @@ final class ResourceAgent implements AutoCloseable {
 
     ResourceName name() {
         return resource.name();
+    }
+
+    /** Whether the coordinator has ever answered a registration. Until then this agent repeats it by itself. */
+    boolean hasRegistered() {
+        return hasRegistered;
     }
 
     void start() {
@@ -424,6 +431,7 @@ final class ResourceAgent implements AutoCloseable {
                     active = false; // The response was for the previous session.
                 }
                 health.recordRole(active);
+                hasRegistered = true;
             }
             if (registers || notified) {
                 reportOnPrimary();

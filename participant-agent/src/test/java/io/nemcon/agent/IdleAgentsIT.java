@@ -92,8 +92,7 @@ class IdleAgentsIT {
         ParticipantAgent active = startAgentIn(firstProcess);
         ParticipantAgent standby = startAgentIn(secondProcess);
 
-        // A poll that overtakes a registration causes another registration, so it is enough that any series of polls
-        // writes nothing.
+        // The first rounds may still write, so it is enough that any series of polls writes nothing.
         eventually().untilAsserted(() -> {
             long index = node.appliedIndex();
             awaitPolls(secondProcess, 3);
