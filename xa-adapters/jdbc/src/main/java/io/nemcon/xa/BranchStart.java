@@ -27,7 +27,7 @@ final class BranchStart {
                 borrowed.connection().setTransactionIsolation(settings.isolation());
             }
             if (settings.readOnly()) {
-                setReadOnly(borrowed.connection());
+                setReadOnly(database, borrowed);
             }
         } catch (SQLException e) {
             borrowed.discard();
@@ -41,11 +41,11 @@ final class BranchStart {
     }
 
     /** The mode is only a hint, which some drivers refuse once a connection is open. */
-    private static void setReadOnly(Connection connection) throws SQLException {
+    private static void setReadOnly(AdaptedDatabase database, BorrowedConnection borrowed) throws SQLException {
         try {
-            connection.setReadOnly(true);
+            database.setReadOnly(borrowed);
         } catch (SQLException refused) {
-            if (connection.isClosed() || ConnectionErrors.isConnectionError(refused)) {
+            if (borrowed.connection().isClosed() || ConnectionErrors.isConnectionError(refused)) {
                 throw refused;
             }
         }

@@ -59,6 +59,11 @@ public interface AdaptedDatabase {
         return false;
     }
 
+    /** Called before a read-only branch begins on the connection. As a rule the pool resets the mode. */
+    default void setReadOnly(BorrowedConnection borrowed) throws SQLException {
+        borrowed.connection().setReadOnly(true);
+    }
+
     /** Puts a connection of the pool into auto-commit mode, for use outside of transactions. */
     void useAlone(Connection connection) throws SQLException;
 

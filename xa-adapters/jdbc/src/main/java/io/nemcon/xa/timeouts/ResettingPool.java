@@ -2,6 +2,7 @@ package io.nemcon.xa.timeouts;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.handle.KeptReadOnlyMode;
 import io.nemcon.xa.handle.WatchedConnections;
 import io.nemcon.xa.spi.Connecting;
 import java.sql.Connection;
@@ -9,7 +10,7 @@ import java.sql.SQLException;
 
 /**
  * A pool of Nemcon's. An application may unwrap its data source and take connections from the pool itself, so those
- * come without the timeouts and the commit mode that a transaction has left on them.
+ * come without the timeouts and the modes that a transaction has left on them.
  * Not final, because Spring makes proxies of it.
  */
 public class ResettingPool extends HikariDataSource implements Connecting.Opening<Connection> {
@@ -35,6 +36,7 @@ public class ResettingPool extends HikariDataSource implements Connecting.Openin
             Connection connection = open();
             try {
                 SessionTimeouts.remove(connection);
+                KeptReadOnlyMode.end(connection);
                 if (isAutoCommit() && !connection.getAutoCommit()) {
                     connection.setAutoCommit(true);
                 }

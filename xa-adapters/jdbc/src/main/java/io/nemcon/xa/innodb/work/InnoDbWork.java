@@ -268,6 +268,11 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
         return !readOnly && (readsMayWrite || moreThanReads);
     }
 
+    /** Whether a setting of the session may have changed, which no plain read can do unless it runs a function unseen. */
+    public boolean mayHaveChangedSession() {
+        return readsMayWrite || moreThanReads;
+    }
+
     /** Whether any statement was more than a plain read. */
     public boolean didMoreThanRead() {
         return !readOnly && moreThanReads;

@@ -8,6 +8,7 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.Door;
 import io.nemcon.xa.failover.CommitMarkers;
+import io.nemcon.xa.handle.KeptReadOnlyMode;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.innodb.check.InnoDbFacts;
 import io.nemcon.xa.innodb.check.InnoDbServerWatch;
@@ -59,6 +60,9 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     private final SnapshotCounter snapshots;
     private final InnoDbServerWatch server;
 
+    /** Whether only Nemcon's pool has the connections. Each switch of the read-only mode is a round trip. */
+    private volatile boolean keepsReadOnlyMode;
+
     private MySqlDatabase(AdapterSettings settings, WitnessRows rows, boolean readsMayWrite) {
         Door connections = InnoDbInspection.connectionFactory(settings);
         this.settings = settings;
@@ -80,14 +84,37 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
 
     @Override
     public void configure(HikariConfig pool) {
+        keepsReadOnlyMode = pool.getDataSource() == null && !pool.isReadOnly();
         InnoDbPool.configure(pool, settings);
         OverlappingSockets.useWithConnectorJ(pool);
+    }
+
+    @Override
+    public boolean configureForApplicationPool() {
+        return true;
+    }
+
+    @Override
+    public void setReadOnly(BorrowedConnection borrowed) throws SQLException {
+        if (keepsReadOnlyMode) {
+            KeptReadOnlyMode.begin(borrowed.connection());
+        } else {
+            borrowed.connection().setReadOnly(true);
+        }
+    }
+
+    @Override
+    public void beforeOwnTransactions(Connection connection) throws SQLException {
+        KeptReadOnlyMode.end(connection);
     }
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         try {
             server.beforeBranch();
+            if (!context.settings().readOnly()) {
+                KeptReadOnlyMode.end(borrowed.connection());
+            }
             Connection connection = Drivers.own(borrowed.connection(), settings.url());
             if (!Trials.isTrial(id)) {
                 markers.prepareTable(connection);
@@ -110,6 +137,13 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
                     captured ? keeping : null,
                     multiQueries);
             commands.start();
+            if (keepsReadOnlyMode && context.settings().readOnly()) {
+                borrowed.beforeGivingBack(pooled -> {
+                    if (work.mayHaveChangedSession()) {
+                        KeptReadOnlyMode.end(pooled);
+                    }
+                });
+            }
             work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
@@ -123,6 +157,7 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     /** Connector/J sends a switch of auto-commit even if it changes nothing. */
     @Override
     public void useAlone(Connection connection) throws SQLException {
+        KeptReadOnlyMode.end(connection);
         if (!connection.getAutoCommit()) {
             connection.setAutoCommit(true);
         }
