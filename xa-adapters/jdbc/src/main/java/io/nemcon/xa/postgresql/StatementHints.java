@@ -34,13 +34,11 @@ record StatementHints(boolean changesSession, boolean wantsAllCommitted, boolean
     }
 
     private static boolean changesSession(Tokens tokens) {
-        for (int at = 0; at < tokens.size(); at++) {
-            if ((tokens.is(at, "set") && tokens.isAny(tokens.skip(at + 1, "session", "local"), "role", "authorization"))
-                    || tokens.are(at, "read", "only")
-                    || (tokens.are(at, "set_config", "(") && tokens.is(at + 2, "'role'"))) {
+        for (int at = tokens.find(0, "set"); at < tokens.size(); at = tokens.find(at + 1, "set")) {
+            if (tokens.isAny(tokens.skip(at + 1, "session", "local"), "role", "authorization")) {
                 return true;
             }
         }
-        return false;
+        return tokens.hasSequence("read", "only") || tokens.hasSequence("set_config", "(", "'role'");
     }
 }

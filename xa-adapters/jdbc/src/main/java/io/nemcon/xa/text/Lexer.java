@@ -15,6 +15,7 @@ final class Lexer {
 
     private Kind[] kinds;
     private int count;
+    private long signatures;
 
     /** The position of the next character. */
     private int at;
@@ -42,6 +43,7 @@ final class Lexer {
                         dialect,
                         lexer.bounds,
                         lexer.kinds,
+                        lexer.signatures,
                         lexer.complete && !lexer.inExecutableComment,
                         lexer.conditional,
                         lexer.backslashBeforeQuote),
@@ -224,6 +226,7 @@ final class Lexer {
         kinds[count] = kind;
         bounds[2 * count] = start;
         bounds[2 * count + 1] = at;
+        signatures |= Tokens.signature(sql.charAt(start), at - start);
         count++;
     }
 

@@ -34,11 +34,11 @@ final class Reads {
     static boolean looksLikeRead(Tokens tokens, int start) {
         boolean begins = tokens.isAny(start, "select", "with", "values", "show", "table")
                 || tokens.are(start, "set", "transaction");
-        if (!begins || doesMore(tokens) || tokens.hasAny("merge")) {
+        if (!begins || doesMore(tokens) || tokens.hasAny("merge", "nextval")) {
             return false;
         }
-        for (int at = start; at < tokens.size(); at++) {
-            if (tokens.is(at, "nextval") || (tokens.is(at + 1, "(") && hasEffect(tokens.lowerCaseName(at)))) {
+        for (int bracket = tokens.find(0, "("); bracket < tokens.size(); bracket = tokens.find(bracket + 1, "(")) {
+            if (hasEffect(tokens.lowerCaseName(bracket - 1))) {
                 return false;
             }
         }
@@ -59,8 +59,8 @@ final class Reads {
                 || tokens.hasAny("procedure", "next", "replace", ":=")) {
             return false;
         }
-        for (int at = 0; at < tokens.size(); at++) {
-            if (tokens.is(at + 1, "(") && tokens.isName(at) && !isHarmless(tokens, at)) {
+        for (int bracket = tokens.find(0, "("); bracket < tokens.size(); bracket = tokens.find(bracket + 1, "(")) {
+            if (tokens.isName(bracket - 1) && !isHarmless(tokens, bracket - 1)) {
                 return false;
             }
         }

@@ -20,12 +20,17 @@ public final class Tokens {
         SYMBOL
     }
 
-    /** What the lexer has found in the whole text. */
+    /**
+     * What the lexer has found in the whole text.
+     *
+     * @param signatures the {@link #signature}s of all tokens, so that a search for a missing word ends at once
+     */
     record Source(
             String sql,
             SqlDialect dialect,
             int[] bounds,
             Kind[] kinds,
+            long signatures,
             boolean complete,
             boolean conditional,
             boolean backslashBeforeQuote) {}
@@ -45,6 +50,24 @@ public final class Tokens {
         return Lexer.split(sql, dialect);
     }
 
+    /** Returns one bit, which is the same for tokens that match. All numbers share theirs, because lists are full of them. */
+    static long signature(char first, int length) {
+        return first >= '0' && first <= '9' ? 1 : 1L << (inAnyCase(first) + 7 * length);
+    }
+
+    private static int inAnyCase(char c) {
+        return c | 0x20;
+    }
+
+    private boolean mayHaveAny(String... words) {
+        for (String word : words) {
+            if (!word.isEmpty() && (source.signatures() & signature(word.charAt(0), word.length())) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public int size() {
         return size;
     }
@@ -57,6 +80,7 @@ public final class Tokens {
     public boolean is(int at, String word) {
         return has(at)
                 && end(at) - start(at) == word.length()
+                && inAnyCase(source.sql().charAt(start(at))) == inAnyCase(word.charAt(0))
                 && source.sql().regionMatches(true, start(at), word, 0, word.length());
     }
 
@@ -90,7 +114,7 @@ public final class Tokens {
 
     /** Returns the first position from here on at which one of these stands, or the size if there is none. */
     public int find(int from, String... words) {
-        int at = from;
+        int at = mayHaveAny(words) ? from : size;
         while (at < size && !isAny(at, words)) {
             at++;
         }
@@ -103,7 +127,7 @@ public final class Tokens {
 
     /** Whether these keywords or symbols follow each other somewhere. */
     public boolean hasSequence(String... words) {
-        for (int at = 0; at < size; at++) {
+        for (int at = find(0, words[0]); at < size; at = find(at + 1, words[0])) {
             if (are(at, words)) {
                 return true;
             }
