@@ -5,14 +5,18 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The processor time that some JVMs have used, and how much of it their compilers took. It shows whether they are warm.
  * Needs Linux, which accounts for each thread in {@code /proc}.
+ *
+ * @param compilerTicks by thread, because a JVM ends compiler threads that it no longer needs
  */
-record CompilerLoad(long compilerTicks, long allTicks) {
+record CompilerLoad(Map<Path, Long> compilerTicks, long allTicks) {
 
     /** The positions of the user time and the system time among the fields that follow the name in a stat file. */
     private static final int USER_TIME = 11;
@@ -29,18 +33,21 @@ record CompilerLoad(long compilerTicks, long allTicks) {
     }
 
     static CompilerLoad of(Set<Long> jvms) throws IOException {
-        long compiler = 0;
+        Map<Path, Long> compiler = new HashMap<>();
         long all = 0;
         for (long pid : jvms) {
             Path process = Path.of("/proc", String.valueOf(pid));
             all += ticks(Files.readString(process.resolve("stat")));
             try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
                 for (Path thread : threads) {
-                    compiler += ticksIfCompiler(thread);
+                    long ticks = ticksIfCompiler(thread);
+                    if (ticks > 0) {
+                        compiler.put(thread, ticks);
+                    }
                 }
             }
         }
-        if (compiler == 0) {
+        if (compiler.isEmpty()) {
             throw new IllegalStateException("no compiler thread was found in the processes " + jvms);
         }
         return new CompilerLoad(compiler, all);
@@ -65,6 +72,9 @@ record CompilerLoad(long compilerTicks, long allTicks) {
 
     /** Returns the compilers' share of the time that was used since the earlier reading. */
     double percentSince(CompilerLoad earlier) {
-        return 100.0 * (compilerTicks - earlier.compilerTicks) / (allTicks - earlier.allTicks);
+        long compiled = compilerTicks.entrySet().stream()
+                .mapToLong(thread -> thread.getValue() - earlier.compilerTicks.getOrDefault(thread.getKey(), 0L))
+                .sum();
+        return 100.0 * compiled / (allTicks - earlier.allTicks);
     }
 }
