@@ -272,6 +272,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
+              <!-- Otherwise the first use of each concatenation generates classes, which slows down an application's start. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>${lint}</arg>
