@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.regex.Pattern;
 
 /**
  * The timeouts for lost clients where they are set for one transaction: behind a pooler, and on a pool of the
@@ -21,27 +22,39 @@ record LocalTimeouts(double idleSeconds, double statementSeconds) {
     private static final String IDLE = "idle_in_transaction_session_timeout";
     private static final String STATEMENT = "statement_timeout";
 
+    private static final Pattern UNIT = Pattern.compile("[a-z]+$");
+
     static LocalTimeouts read(Connection pooled) throws SQLException {
         var seconds = PostgresTimelines.ask(pooled, "select " + secondsOf(IDLE) + ", " + secondsOf(STATEMENT), 2);
         return new LocalTimeouts(
                 Double.parseDouble(String.valueOf(seconds[0])), Double.parseDouble(String.valueOf(seconds[1])));
     }
 
-    /** Reads the values inside an open transaction. */
-    static LocalTimeouts show(Connection connection) throws SQLException {
+    /** Takes one round trip, and a second one only to restore a value that turns out to have been stricter. */
+    static void setInOpenTransaction(Connection connection, int limitSeconds) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute("SHOW " + IDLE + ";SHOW " + STATEMENT);
-            double idleSeconds = shownSeconds(statement.getResultSet());
+            statement.setEscapeProcessing(false);
+            statement.execute("SHOW " + IDLE + ";SHOW " + STATEMENT + lower(IDLE, 0, limitSeconds)
+                    + lower(STATEMENT, 0, limitSeconds));
+            String restoring = restore(IDLE, statement.getResultSet(), limitSeconds);
             statement.getMoreResults();
-            return new LocalTimeouts(idleSeconds, shownSeconds(statement.getResultSet()));
+            restoring += restore(STATEMENT, statement.getResultSet(), limitSeconds);
+            if (!restoring.isEmpty()) {
+                statement.execute(restoring.substring(1));
+            }
         }
     }
 
+    private static String restore(String setting, ResultSet shown, int limitSeconds) throws SQLException {
+        long beforeMs = shownMillis(shown);
+        return beforeMs > 0 && beforeMs < limitSeconds * 1000L ? ";SET LOCAL " + setting + " = " + beforeMs : "";
+    }
+
     /** The server shows a whole number with the largest unit that fits, and 0 without one. */
-    private static double shownSeconds(ResultSet row) throws SQLException {
+    private static long shownMillis(ResultSet row) throws SQLException {
         row.next();
         String shown = row.getString(1);
-        String number = shown.replaceFirst("[a-z]+$", "");
+        String number = UNIT.matcher(shown).replaceFirst("");
         ChronoUnit unit =
                 switch (shown.substring(number.length())) {
                     case "d" -> ChronoUnit.DAYS;
@@ -50,7 +63,7 @@ record LocalTimeouts(double idleSeconds, double statementSeconds) {
                     case "s" -> ChronoUnit.SECONDS;
                     default -> ChronoUnit.MILLIS;
                 };
-        return Duration.of(Long.parseLong(number), unit).toMillis() / 1000.0;
+        return Duration.of(Long.parseLong(number), unit).toMillis();
     }
 
     private static String secondsOf(String setting) {

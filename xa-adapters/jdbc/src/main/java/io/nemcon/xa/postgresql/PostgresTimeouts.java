@@ -156,11 +156,8 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
         PGConnection driver = connection.unwrap(PGConnection.class);
         AutoSave ofApplication = driver.getAutosave();
         driver.setAutosave(AutoSave.NEVER);
-        try (Statement statement = connection.createStatement()) {
-            String sql = LocalTimeouts.show(connection).forTransaction(millisLeft);
-            if (!sql.isEmpty()) {
-                statement.execute(sql.substring(1));
-            }
+        try {
+            LocalTimeouts.setInOpenTransaction(connection, TimeoutPolicy.limitSeconds(millisLeft));
         } finally {
             driver.setAutosave(ofApplication);
         }

@@ -3,6 +3,7 @@ package io.nemcon.benchmarks.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.benchmarks.cost.RoundTrips.Traffic;
 import io.nemcon.benchmarks.system.Bank;
 import io.nemcon.benchmarks.system.SystemName;
@@ -220,6 +221,28 @@ class TransactionCostIT {
         for (int i = 0; i < traffic.size(); i++) {
             assertThat(new DatabaseCost(traffic.get(i), forcesOfEach(after.get(i) - before.get(i))))
                     .isEqualTo(PREPARED);
+        }
+    }
+
+    @Test
+    void theServerTimeoutsOfABorrowedPoolCostOneRoundTrip() throws Exception {
+        BankLogin login = databases.login(databases.both().get(0), APP);
+        try (HikariDataSource pool = new HikariDataSource();
+                Nemcon nemcon = Nemcon.open(
+                        NemconConfig.embedded(folder.resolve("borrowing")).decidedBy(DecidedBy.GROUP))) {
+            pool.setJdbcUrl(countedUrl(0));
+            pool.setUsername(login.user());
+            pool.setPassword(login.password());
+            pool.setMaximumPoolSize(1);
+            try (NemconDataSource first =
+                            login.dataSource(nemcon).borrowFrom(pool).build();
+                    NemconDataSource second = open(nemcon, 1)) {
+                List<Traffic> traffic = leastTraffic(() -> {
+                    nemcon.userTransaction().begin();
+                    transfer(nemcon.userTransaction(), first, second);
+                });
+                assertThat(traffic.get(0).trips()).isEqualTo(PREPARED.traffic().trips() + 1);
+            }
         }
     }
 
