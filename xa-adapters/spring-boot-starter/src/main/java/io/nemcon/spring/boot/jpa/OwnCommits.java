@@ -1,13 +1,13 @@
 package io.nemcon.spring.boot.jpa;
 
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.hibernate.resource.transaction.spi.TransactionCoordinator;
 import org.hibernate.resource.transaction.spi.TransactionCoordinatorBuilder;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -39,28 +39,45 @@ final class OwnCommits implements InvocationHandler {
     }
 
     @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
-        Object[] arguments = given == null ? new Object[0] : given;
-        String name = method.getName();
-        if (name.equals("equals")) {
-            return proxy == arguments[0];
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getDeclaringClass() == Object.class && method.getName().equals("equals")) {
+            return arguments != null && proxy == arguments[0];
         }
-        if (began != null && name.equals("commit") && !began.getAndSet(false) && !isBatchReader()) {
+        if (began != null && method.getDeclaringClass() == TransactionCoordinator.TransactionDriver.class) {
+            return drive(began, method, arguments);
+        }
+        Object result = forward(method, arguments);
+        if (method.getReturnType() == TransactionCoordinator.class && result != null) {
+            return proxy(result, new AtomicBoolean(), TransactionCoordinator.class);
+        }
+        return method.getReturnType() == TransactionCoordinator.TransactionDriver.class && result != null
+                ? proxy(result, began, TransactionCoordinator.TransactionDriver.class)
+                : result;
+    }
+
+    private @Nullable Object drive(AtomicBoolean hasBegun, Method method, Object @Nullable [] arguments)
+            throws Throwable {
+        String name = method.getName();
+        if (name.equals("commit") && !hasBegun.getAndSet(false) && !isBatchReader()) {
             throw new IllegalStateException(
                     "An entity manager cannot commit by itself inside another transaction, which"
                             + " might still roll its work back. Use a method with the propagation REQUIRES_NEW, or call this code from"
                             + " one with NOT_SUPPORTED.");
         }
-        Object result = AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
-        if (began != null && (name.equals("begin") || name.equals("rollback"))) {
-            began.set(name.equals("begin"));
+        Object result = forward(method, arguments);
+        if (name.equals("begin") || name.equals("rollback")) {
+            hasBegun.set(name.equals("begin"));
         }
-        if (result instanceof TransactionCoordinator) {
-            return proxy(result, new AtomicBoolean(), TransactionCoordinator.class);
+        return result;
+    }
+
+    /** Hibernate calls its coordinator many times in each transaction, so this does no more than it has to. */
+    private @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getTargetException();
         }
-        return result instanceof TransactionCoordinator.TransactionDriver
-                ? proxy(result, began, TransactionCoordinator.TransactionDriver.class)
-                : result;
     }
 
     /** Spring Batch's paging reader brackets each page by a transaction. What it flushes belongs to the chunk anyway. */
