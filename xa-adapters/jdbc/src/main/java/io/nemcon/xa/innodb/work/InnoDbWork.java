@@ -112,7 +112,7 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
             throw new SQLException(
                     command
                             + " is refused inside a transaction: it would make the server commit implicitly; run it"
-                            + " outside a transaction",
+                            + " outside a transaction. If a library creates its tables this way, create them beforehand",
                     "2D000");
         }
         if (firstWord.equals("xa")) {
