@@ -129,6 +129,7 @@
       <groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version><scope>test</scope></dependency>
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>2.7.3</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version><scope>test</scope></dependency>

@@ -28,9 +28,9 @@ public enum RiskKind {
             "Remove that cause, or set the database's `mode` to `local`."),
     /** {@code unknown-property} */
     UNKNOWN_PROPERTY(
-            "A property under `nemcon.` is misspelt, or a pool's schema, isolation, initial SQL or TLS setting has no "
-                    + "effect, so that a safeguard that it should turn on is off.",
-            "Correct its name, or delete it."),
+            "A property under `nemcon.` is misspelt or wrongly written as a list, or a pool's schema, isolation, "
+                    + "initial SQL or TLS setting has no effect, so that a safeguard that it should turn on is off.",
+            "Correct it, or delete it."),
     /** {@code custom-jpa-dialect} */
     CUSTOM_JPA_DIALECT(
             "A custom JPA dialect begins transactions in its own way, which Nemcon's manager does not run.",

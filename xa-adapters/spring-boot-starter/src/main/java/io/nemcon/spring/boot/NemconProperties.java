@@ -45,10 +45,10 @@ public class NemconProperties {
     private boolean enabled = true;
 
     /**
-     * Nodes of the group, comma-separated host:port; some of them are enough. Without a group the application has an
+     * Nodes of the group, as a list of host:port; some of them are enough. Without a group the application has an
      * embedded ledger.
      */
-    private @Nullable String group;
+    private @Nullable List<String> group;
 
     /**
      * Folder of the embedded ledger, which only one instance can use at a time. Default: nemcon-data, and nemcon-data-2
@@ -111,8 +111,8 @@ public class NemconProperties {
     /** Risks that are neither refused nor logged as warnings. Each is an id, or id:subject. */
     private List<String> acceptedRisks = new ArrayList<>();
 
-    /** Nodes that are preferred for reads that need not be linearizable, comma-separated host:port. */
-    private @Nullable String readFrom;
+    /** Nodes that are preferred for reads that need not be linearizable, as a list of host:port. */
+    private List<String> readFrom = new ArrayList<>();
 
     /** How long one request to the group is tried before it fails. */
     private Duration requestTimeout = NemconConfig.REQUEST_TIMEOUT;
@@ -138,11 +138,11 @@ public class NemconProperties {
         this.enabled = enabled;
     }
 
-    public @Nullable String getGroup() {
+    public @Nullable List<String> getGroup() {
         return group;
     }
 
-    public void setGroup(@Nullable String group) {
+    public void setGroup(@Nullable List<String> group) {
         this.group = group;
     }
 
@@ -266,11 +266,11 @@ public class NemconProperties {
         this.acceptedRisks = acceptedRisks;
     }
 
-    public @Nullable String getReadFrom() {
+    public List<String> getReadFrom() {
         return readFrom;
     }
 
-    public void setReadFrom(@Nullable String readFrom) {
+    public void setReadFrom(List<String> readFrom) {
         this.readFrom = readFrom;
     }
 
@@ -332,8 +332,8 @@ public class NemconProperties {
         config = set("transactions-max", config::transactionsMax, transactionsMax);
         config = set("branches-max", config::branchesMax, branchesMax);
         config = set("threads-max", config::threadsMax, threadsMax);
-        if (readFrom != null) {
-            config = set("read-from", config::readFrom, readFrom);
+        if (!readFrom.isEmpty()) {
+            config = set("read-from", config::readFrom, String.join(",", readFrom));
         }
         if (secret != null) {
             config = config.secret(secret);
@@ -362,17 +362,23 @@ public class NemconProperties {
     }
 
     private NemconConfig ledger(Supplier<Path> own) {
-        if (group != null && group.isBlank()) { // an unset variable must not silently give each instance its own ledger
+        String nodes = group == null ? null : String.join(",", group);
+        if (nodes != null && nodes.isBlank()) { // an unset variable must not silently give each instance its own ledger
             throw new IllegalArgumentException(
                     "nemcon.group is empty: set it to the nodes of the group, comma-separated"
                             + " host:port, or remove the property to use an embedded ledger");
         }
-        if (group != null) {
-            return NemconConfig.group(group);
+        if (nodes != null) {
+            return NemconConfig.group(nodes);
         }
-        if (folder != null) {
-            return NemconConfig.embedded(folder);
+        if (inMemory && folder == null) { // a test may inherit the secret without the group
+            return NemconConfig.inMemory();
         }
-        return inMemory ? NemconConfig.inMemory() : NemconConfig.embedded(own.get());
+        if (secret != null || secretFile != null) {
+            throw new IllegalArgumentException("nemcon." + (secret != null ? "secret" : "secret-file")
+                    + " is set, but nemcon.group is not: set nemcon.group to the nodes of the group, or remove the"
+                    + " secret to use an embedded ledger");
+        }
+        return NemconConfig.embedded(folder != null ? folder : own.get());
     }
 }

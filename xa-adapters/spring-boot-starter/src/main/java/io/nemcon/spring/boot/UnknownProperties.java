@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
@@ -56,16 +57,23 @@ final class UnknownProperties {
 
     /** The variables that Kubernetes and Docker set for a service whose name begins with "nemcon". */
     private static final Pattern SERVICE_LINK =
-            Pattern.compile(".*\\.(port([.\\[]\\d+.*)?|service\\.(host|port(\\..*)?))");
+            Pattern.compile(".*\\.(port([.\\[]\\d+]?\\..*)?|service\\.(host|port(\\..*)?))");
 
     /** @param isMistake whether it was surely meant to take effect, and is not only logged */
     record Unknown(String property, String message, boolean isMistake) {}
 
     /** @param isMap whether any key may follow the name */
-    private record Known(ConfigurationPropertyName name, boolean isMap) {
+    private record Known(ConfigurationPropertyName name, boolean isMap, boolean isList) {
         boolean covers(ConfigurationPropertyName given) {
-            return name.equals(given)
-                    || name.isAncestorOf(given) && (isMap || given.isNumericIndex(name.getNumberOfElements()));
+            return name.equals(given) || isMap && name.isAncestorOf(given);
+        }
+
+        /** @param byLetters whether an underscore in the given name may have stood for a hyphen */
+        boolean isIndexedBy(ConfigurationPropertyName given, boolean byLetters) {
+            return IntStream.range(1, given.getNumberOfElements())
+                    .filter(given::isNumericIndex)
+                    .mapToObj(given::chop)
+                    .anyMatch(indexed -> byLetters ? distance(name, indexed) == 0 : name.equals(indexed));
         }
     }
 
@@ -118,6 +126,19 @@ final class UnknownProperties {
         if (ofDatabase) {
             addPropertiesOf(DatabaseProperties.class, given.chop(levelOfKeys), known);
         }
+        boolean isShared = isSharedWithOtherPrograms(source);
+        if (isShared && SERVICE_LINK.matcher(given.toString()).matches()) {
+            return Optional.empty();
+        }
+        Optional<Known> indexed =
+                known.stream().filter(one -> one.isIndexedBy(given, isShared)).findFirst();
+        if (indexed.isPresent()) {
+            ConfigurationPropertyName name = indexed.get().name();
+            String message = "the property " + given + " has no effect, because " + name + " is not a list";
+            return indexed.get().isList()
+                    ? Optional.empty()
+                    : Optional.of(new Unknown(given.toString(), message, !isShared || !set.contains(name)));
+        }
         if (known.stream().anyMatch(one -> one.covers(given))) {
             return Optional.empty();
         }
@@ -128,13 +149,9 @@ final class UnknownProperties {
                 .orElseThrow();
         boolean isMisspelt = isMisspelling(given, nearest);
         boolean isBelowKnown = nearest.isAncestorOf(given);
-        boolean isShared = isSharedWithOtherPrograms(source);
         // A variable has an underscore for a hyphen too, so its name cannot be split into elements.
         boolean mayBeBound = ofDatabase || known.stream().anyMatch(one -> distance(one.name(), given) == 0);
-        if (isShared
-                && (mayBeBound
-                        || !(isMisspelt || isBelowKnown)
-                        || SERVICE_LINK.matcher(given.toString()).matches())) {
+        if (isShared && (mayBeBound || !(isMisspelt || isBelowKnown))) {
             return Optional.empty();
         }
         boolean isNearMiss = (isMisspelt || isBelowKnown && !isShared) && !set.contains(nearest);
@@ -164,7 +181,7 @@ final class UnknownProperties {
                 if (value == HikariConfig.class || value == DatabaseProperties.Liquibase.class) {
                     addPropertiesOf(value, name, known);
                 } else {
-                    known.add(new Known(name, Map.class.isAssignableFrom(value)));
+                    known.add(new Known(name, Map.class.isAssignableFrom(value), value == List.class));
                 }
             }
         }
@@ -198,7 +215,8 @@ final class UnknownProperties {
             if (!property.group(1).equals(NamedDatabases.PREFIX)) {
                 known.add(new Known(
                         ConfigurationPropertyName.of(property.group(1)),
-                        property.group(2).startsWith(Map.class.getName())));
+                        property.group(2).startsWith(Map.class.getName()),
+                        property.group(2).startsWith(List.class.getName())));
             }
         }
     }

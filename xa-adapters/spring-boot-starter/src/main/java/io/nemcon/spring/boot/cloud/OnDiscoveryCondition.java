@@ -54,7 +54,7 @@ final class OnDiscoveryCondition extends SpringBootCondition implements Configur
         if (enabled.isBound()) {
             return new ConditionOutcome(enabled.get(), "nemcon.discovery.enabled is " + enabled.get());
         }
-        if (properties.bind("nemcon.group", String.class).orElse("").isBlank()) {
+        if (properties.bind("nemcon.group", String[].class).orElse(new String[0]).length == 0) {
             return ConditionOutcome.noMatch("nemcon.group is not set");
         }
         ClassLoader loader = requireNonNull(context.getClassLoader());

@@ -54,7 +54,7 @@ public final class ConfiguredDatabases {
 
     private final Set<ResourceName> inMemory = ConcurrentHashMap.newKeySet();
     private final Nemcon nemcon;
-    private final Binder binder;
+    private final Environment environment;
     private final Migrations migrations;
     private final BootMigrations bootMigrations;
     private final Recoverables recoverables;
@@ -76,7 +76,7 @@ public final class ConfiguredDatabases {
                         || PropertyNames.below(environment, NamedDatabases.prefixOf(OnlyDatabase.BEAN))
                                 .isEmpty());
         this.nemcon = nemcon;
-        this.binder = Binder.get(environment);
+        this.environment = environment;
         this.migrations = migrations;
         this.bootMigrations = bootMigrations;
         this.recoverables = recoverables;
@@ -187,7 +187,7 @@ public final class ConfiguredDatabases {
     }
 
     DatabaseProperties propertiesOf(String prefix) {
-        return binder.bindOrCreate(prefix, DatabaseProperties.class);
+        return DatabaseProperties.of(environment, prefix);
     }
 
     /** Opens a database in place of a pool, with the settings that were read from that pool. */
@@ -296,7 +296,7 @@ public final class ConfiguredDatabases {
 
     /** Binds the properties onto the pool's settings, so that those without a property stay as they are. */
     private void configure(HikariConfig pool, String prefix, DatabaseProperties wanted) {
-        binder.bind(prefix + ".hikari", Bindable.ofInstance(pool));
+        Binder.get(environment).bind(prefix + ".hikari", Bindable.ofInstance(pool));
         Optional.ofNullable(wanted.getUrl()).ifPresent(pool::setJdbcUrl);
         Optional.ofNullable(wanted.getUsername()).ifPresent(pool::setUsername);
         Optional.ofNullable(wanted.getPassword()).ifPresent(pool::setPassword);

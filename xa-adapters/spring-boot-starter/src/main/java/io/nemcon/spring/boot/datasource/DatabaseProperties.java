@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /** Properties of one database: {@code nemcon.datasource.NAME.*}. */
 public class DatabaseProperties {
@@ -99,6 +101,14 @@ public class DatabaseProperties {
 
     /** Schema of the table nemcon_witness, for MariaDB, MySQL and XA data sources. Default: the connection's schema. */
     private @Nullable String witnessSchema;
+
+    /** Returns the properties below this prefix. */
+    public static DatabaseProperties of(Environment environment, String prefix) {
+        DatabaseProperties bound = Binder.get(environment).bindOrCreate(prefix, DatabaseProperties.class);
+        bound.properties = PropertyNames.settings(environment, prefix + ".properties");
+        bound.flyway = PropertyNames.settings(environment, prefix + ".flyway");
+        return bound;
+    }
 
     public List<String> getUndoTables() {
         return undoTables;

@@ -5,6 +5,7 @@ import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.agent.outbox.TargetProvider;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
+import io.nemcon.spring.boot.datasource.PropertyNames;
 import io.nemcon.spring.boot.resource.ClosedLast;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -45,9 +44,7 @@ public class OutboxAutoConfiguration {
     @ConditionalOnProperty(TARGET)
     OutboxTarget nemconOutboxTarget(Environment environment) {
         String name = environment.getRequiredProperty(TARGET);
-        Map<String, String> settings = Binder.get(environment)
-                .bind(SETTINGS, Bindable.mapOf(String.class, String.class))
-                .orElse(Map.of());
+        Map<String, String> settings = PropertyNames.settings(environment, SETTINGS);
         List<TargetProvider> known = ServiceLoader.load(TargetProvider.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
