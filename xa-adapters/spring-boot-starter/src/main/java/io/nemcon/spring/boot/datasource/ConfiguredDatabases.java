@@ -22,6 +22,7 @@ import io.nemcon.xa.RecoveryRegistrar;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Login;
 import io.nemcon.xa.spi.Mode;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,9 +35,12 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Opens databases by their properties, and migrates their tables. */
@@ -48,6 +52,9 @@ public final class ConfiguredDatabases {
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredDatabases.class);
 
     private static final Pattern IN_MEMORY = Pattern.compile("jdbc:(h2:mem|hsqldb:mem|derby:memory):");
+
+    /** Spring Boot 4 has this class in a module that an application may lack. */
+    private static final String DATABASE_DRIVER = "org.springframework.boot.jdbc.DatabaseDriver";
 
     /** Flyway takes up to two, and the undo log one beside them. */
     private static final int MIGRATION_CONNECTIONS = 4;
@@ -303,6 +310,25 @@ public final class ConfiguredDatabases {
         Optional.ofNullable(wanted.getDriverClassName())
                 .filter(StringUtils::hasText)
                 .ifPresent(pool::setDriverClassName);
+        String url = pool.getJdbcUrl();
+        if (url != null && url.startsWith("jdbc:") && pool.getDriverClassName() == null) {
+            try {
+                DriverManager.getDriver(url);
+            } catch (SQLException notRegistered) {
+                loadDriverOf(url);
+            }
+        }
+    }
+
+    /** Lets the URL's usual driver register itself, because DriverManager does not search the libraries of a WAR. */
+    private void loadDriverOf(String url) {
+        ClassLoader loader = onlyResource.beans().getBeanClassLoader();
+        if (ClassUtils.isPresent(DATABASE_DRIVER, loader)) {
+            String driver = DatabaseDriver.fromJdbcUrl(url).getDriverClassName();
+            if (driver != null && ClassUtils.isPresent(driver, loader)) {
+                BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver, loader));
+            }
+        }
     }
 
     private NemconDataSourceBuilder builder(String resource, String prefix) {

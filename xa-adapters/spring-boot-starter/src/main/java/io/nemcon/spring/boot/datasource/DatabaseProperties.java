@@ -32,7 +32,7 @@ public class DatabaseProperties {
     /** Login password of the database. */
     private @Nullable String password;
 
-    /** Class of the JDBC driver, if that does not register itself. */
+    /** Class of the JDBC driver, if that does not register itself and Spring Boot cannot derive it from the URL. */
     private @Nullable String driverClassName;
 
     /**
