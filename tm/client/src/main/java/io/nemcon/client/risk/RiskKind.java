@@ -11,8 +11,8 @@ public enum RiskKind {
     /** {@code own-transaction-managers} */
     OWN_TRANSACTION_MANAGERS(
             "The application has transaction managers of its own, which commit their databases one after the "
-                    + "other, so that a failure in between leaves half of the work.",
-            "Set `nemcon.transaction-managers` to `join`, which makes them atomic, or to `separate`."),
+                    + "other or are only for other stores, so that a failure leaves half of the work.",
+            "Change the set-up as the message describes, or set `nemcon.transaction-managers` to `separate`."),
     /** {@code dynamic-datasource-transaction} */
     DYNAMIC_DATASOURCE_TRANSACTION(
             "`@DSTransactional` commits its databases one after the other, and no lock guards those commits.",

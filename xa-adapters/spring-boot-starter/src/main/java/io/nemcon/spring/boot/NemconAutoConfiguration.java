@@ -250,6 +250,7 @@ public class NemconAutoConfiguration {
         return JdbcManagerAdapter::offerIn;
     }
 
+    /** Yields to the manager of another store too, as Spring Boot's does. See {@link OtherTransactionManagers}. */
     @Bean(name = "transactionManager")
     @ConditionalOnMissingBean(TransactionManager.class)
     JtaTransactionManager customizedTransactionManager(

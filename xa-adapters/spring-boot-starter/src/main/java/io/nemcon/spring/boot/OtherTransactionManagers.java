@@ -8,61 +8,115 @@ import io.nemcon.spring.boot.datasource.DeclaredResources;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports transaction managers beside Nemcon's, if the application has several resources and has not said what it wants
- * of those managers. They commit in one database at a time, whatever else the method changes.
+ * Reports transaction managers with which {@code @Transactional} does not include all SQL databases, unless the
+ * application has said that it wants them separate. A JDBC or JPA manager commits one database at a time until it joins,
+ * and the manager of another store commits none.
  */
 record OtherTransactionManagers(ConfigurableListableBeanFactory beans, Environment environment)
         implements SmartInitializingSingleton {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OtherTransactionManagers.class);
+
+    private static final String JOIN = "nemcon.transaction-managers=join";
     private static final String DS_TRANSACTIONAL = "com.baomidou.dynamic.datasource.annotation.DSTransactional";
 
     @Override
     public void afterSingletonsInstantiated() {
         Optional<OwnManagers> chosen = OwnManagers.chosenIn(environment);
-        if (chosen.isEmpty()) {
-            reportOwnManagers();
+        if (chosen.equals(Optional.of(OwnManagers.SEPARATE))) {
+            return;
         }
-        if (!chosen.equals(Optional.of(OwnManagers.SEPARATE)) // The library's transactions cannot join.
-                && ClassUtils.isPresent(DS_TRANSACTIONAL, beans.getBeanClassLoader())) {
-            reportDsTransactional();
-        }
-    }
-
-    private void reportOwnManagers() {
-        List<String> all = List.of(beans.getBeanNamesForType(TransactionManager.class));
-        boolean anyIsNemcons = all.stream().map(beans::getBean).anyMatch(JtaTransactionManager.class::isInstance);
-        boolean hasDatabase = beans.getBeanNamesForType(DataSource.class, true, false).length > 0;
-        // Without one of Nemcon's, a manager of any class is what @Transactional methods use.
-        List<String> others = all.stream()
-                .filter(name -> isLocal(beans.getBean(name)) || (hasDatabase && !anyIsNemcons))
-                .toList();
-        if (!others.isEmpty() && hasSeveralResources()) {
-            risks().report(
-                            RiskKind.OWN_TRANSACTION_MANAGERS,
-                            "",
-                            "the application's own transaction managers, " + others + ", commit its databases one by"
-                                    + " one, so that a failure in between leaves half of the work");
+        reportManagers(chosen.isPresent());
+        if (ClassUtils.isPresent(DS_TRANSACTIONAL, beans.getBeanClassLoader())) {
+            reportDsTransactional(); // The library's transactions cannot join.
         }
     }
 
+    private void reportManagers(boolean join) {
+        Map<String, TransactionManager> all = beans.getBeansOfType(TransactionManager.class);
+        List<String> nemcons = namesOf(all, OtherTransactionManagers::isNemcons);
+        List<String> local = namesOf(all, OtherTransactionManagers::isLocal);
+        List<String> others = namesOf(all, manager -> !isNemcons(manager) && !isLocal(manager));
+        if (!join && !local.isEmpty() && hasSeveralResources()) {
+            report("the application's own transaction managers, " + local + ", commit its databases one by one, so that"
+                    + " a failure in between leaves half of the work. Set " + JOIN + ", which makes them atomic");
+        } else if (!others.isEmpty() && beans.getBeanNamesForType(DataSource.class, true, false).length > 0) {
+            if (nemcons.isEmpty() && local.isEmpty()) {
+                reportUnmanagedDatabases(others, join);
+            } else if (!hasDefaultManager()) {
+                LOG.warn(
+                        "@Transactional fails unless it names a transaction manager, because none of {} is primary. Name"
+                                + " one, as in @Transactional(\"{}\") for the SQL databases, or choose the default with a"
+                                + " TransactionManagementConfigurer bean.",
+                        all.keySet(),
+                        (nemcons.isEmpty() ? local : nemcons).get(0));
+            }
+        }
+    }
+
+    /**
+     * Nemcon's manager does not step in, because the methods that name no manager would silently leave the other store's
+     * transactions. An application with one database behaves as in Spring alone, so it is only warned.
+     */
+    private void reportUnmanagedDatabases(List<String> managers, boolean join) {
+        String detail = "the application's transaction managers, " + managers + ", are not for JDBC or JPA, so that SQL"
+                + " statements in a @Transactional method may commit one by one. Declare a JdbcTransactionManager, or"
+                + " with JPA a JpaTransactionManager, as the @Primary bean 'transactionManager'"
+                + (join ? "" : ", set " + JOIN)
+                + ", and name the other manager in the @Transactional of the methods that need it";
+        if (hasSeveralResources()) {
+            report(detail);
+        } else {
+            LOG.warn("{}. If that is intended, set nemcon.transaction-managers=separate.", detail);
+        }
+    }
+
+    private void report(String detail) {
+        risks().report(RiskKind.OWN_TRANSACTION_MANAGERS, "", detail);
+    }
+
+    private boolean hasDefaultManager() {
+        return beans.getBeanProvider(TransactionManager.class).getIfUnique() != null
+                || beans.getBeanNamesForType(TransactionManagementConfigurer.class).length > 0;
+    }
+
+    private static List<String> namesOf(Map<String, TransactionManager> all, Predicate<Object> wanted) {
+        return all.keySet().stream().filter(name -> wanted.test(all.get(name))).toList();
+    }
+
+    private static boolean isNemcons(Object manager) {
+        return manager instanceof JtaTransactionManager || JoiningManagers.hasJoined(manager);
+    }
+
+    /** Whether it is a manager for JDBC, JPA or Hibernate. Those of brokers and other stores cannot join. */
     private static boolean isLocal(Object manager) {
-        return manager instanceof ResourceTransactionManager
-                || JoiningManagers.chainOf(manager).stream().anyMatch(OtherTransactionManagers::isLocal);
+        if (manager instanceof ResourceTransactionManager local) {
+            Object resource = local.getResourceFactory();
+            return resource instanceof DataSource
+                    || ClassUtils.getAllInterfacesAsSet(resource).stream()
+                            .anyMatch(type -> type.getName().matches("(jakarta\\.persistence|org\\.hibernate)\\..*"));
+        }
+        return JoiningManagers.chainOf(manager).stream().anyMatch(OtherTransactionManagers::isLocal);
     }
 
     private void reportDsTransactional() {
