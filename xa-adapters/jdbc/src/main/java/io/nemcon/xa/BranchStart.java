@@ -20,11 +20,12 @@ final class BranchStart {
     static WorkBranch begin(AdaptedDatabase database, BranchId id, BranchContext context, BorrowedConnection borrowed)
             throws SQLException {
         BranchSettings settings = context.settings();
-        boolean isolated = settings.isolation() != BranchSettings.DEFAULT_ISOLATION;
+        int isolation = context.isolationOf(id);
+        boolean isolated = isolation != BranchSettings.DEFAULT_ISOLATION;
         boolean inTransaction = isolated && database.setsIsolationInTransaction();
         try {
             if (isolated && !inTransaction) {
-                borrowed.connection().setTransactionIsolation(settings.isolation());
+                borrowed.connection().setTransactionIsolation(isolation);
             }
             if (settings.readOnly()) {
                 setReadOnly(database, borrowed);
@@ -35,7 +36,7 @@ final class BranchStart {
         }
         WorkBranch branch = database.begin(id, context, borrowed);
         if (inTransaction) {
-            setIsolation(branch, borrowed.connection(), settings.isolation());
+            setIsolation(branch, borrowed.connection(), isolation);
         }
         return branch;
     }

@@ -106,7 +106,7 @@ public interface Enlister {
          */
         default void beforeChange() throws SQLException {}
 
-        /** Returns the isolation level and access mode with which the branch has to begin. */
+        /** Returns the isolation level and access mode of the transaction. */
         default BranchSettings settings() {
             return BranchSettings.DEFAULTS;
         }
@@ -125,8 +125,8 @@ public interface Enlister {
         }
 
         /**
-         * Whether this process serves calls in the transaction, so that the branch has to tell plain reads from other
-         * statements. Cheap.
+         * Whether this process serves calls, a message or a job in the transaction, so that the branch has to tell
+         * plain reads from other statements. Cheap.
          */
         default boolean servesCalls() {
             return false;
@@ -140,11 +140,17 @@ public interface Enlister {
         default void onPossibleWrite(boolean writes) {}
 
         /**
-         * Returns the lowest isolation level at which statements may run now, or {@link
-         * BranchSettings#DEFAULT_ISOLATION}. Cheap.
+         * Returns the settings of the method that the calling thread runs in this branch; null unless that method began
+         * after the transaction. Cheap.
          */
-        default int requiredIsolation() {
-            return BranchSettings.DEFAULT_ISOLATION;
+        default @Nullable BranchSettings settingsOfMethod(BranchId branch) {
+            return null;
+        }
+
+        /** Returns the isolation level with which a branch has to begin, or {@link BranchSettings#DEFAULT_ISOLATION}. */
+        default int isolationOf(BranchId branch) {
+            BranchSettings ofMethod = settingsOfMethod(branch);
+            return (ofMethod == null ? settings() : ofMethod).isolation();
         }
 
         /**

@@ -6,10 +6,14 @@ import io.nemcon.client.transaction.Lifecycle;
 import io.nemcon.client.transaction.RollbackCause;
 import io.nemcon.client.transaction.Savepoints;
 import io.nemcon.client.transaction.TransactionWork;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,20 +65,65 @@ public final class TransactionControl {
         lifecycle.allowWorkWhenRollbackOnly();
     }
 
-    /** Returns how the next branch will begin. */
+    /** Returns what {@link #configure} has set. */
     public BranchSettings settings() {
         return work.requestedSettings().configured();
     }
 
     /**
-     * Applies an isolation level to the method that serves a call. Branches that begin meanwhile get that level, and
-     * those that are open at a lower one refuse statements, because a database can't change it afterwards.
+     * Says that the transaction has been begun around methods that have settings of their own, and that one thread runs
+     * them all. Call it before the first connection is taken.
+     */
+    public void surroundMethods() {
+        work.surroundMethods();
+    }
+
+    /**
+     * Applies the settings of a method that begins after the transaction, to the work of the calling thread. Branches
+     * that begin meanwhile get its isolation level. Those that are open at a lower one refuse statements, because a
+     * database can't change it afterwards. If the method is read-only, its writes are refused.
      *
+     * @param resources tests the {@linkplain ResourceName#hash hash} of each resource to which the settings may apply
      * @return what to run, once, when the method has ended
      */
-    public Runnable requireIsolation(int level) {
-        transaction.terminator().releaseIdleConnections();
-        return work.requestedSettings().requireIsolation(level);
+    public Runnable beginMethod(BranchSettings wanted, LongPredicate resources) {
+        if (wanted.isolation() != BranchSettings.DEFAULT_ISOLATION) {
+            work.releaseIdleConnections();
+        }
+        lifecycle.allowWorkWhenRollbackOnly();
+        return work.requestedSettings().beginMethod(wanted, resources);
+    }
+
+    /**
+     * Lets the transaction time out if a method takes longer than this. It can't extend the transaction's own timeout.
+     *
+     * @return what to run when the method has ended
+     */
+    public Runnable limitMethod(String name, int seconds) {
+        long nanos = TimeUnit.SECONDS.toNanos(seconds);
+        AtomicReference<@Nullable GlobalTransaction> running = new AtomicReference<>(transaction);
+        if (nanos < transaction.deadline().nanosLeft()) {
+            transaction.environment().workers().schedule(() -> timeOut(running.get(), name, seconds), nanos);
+        }
+        return () -> running.set(null);
+    }
+
+    private static void timeOut(@Nullable GlobalTransaction running, String method, int seconds) {
+        if (running != null) {
+            String why = "its method " + method + " timed out after " + seconds + " s";
+            running.terminator().rollBackAsynchronously(new RollbackCause(Reason.TIMEOUT, why));
+        }
+    }
+
+    /** Whether this process has sent a statement that changes rows in the transaction. */
+    public boolean hasChangedRows() {
+        return work.hasChanges();
+    }
+
+    /** Returns why the transaction can only roll back, worded to follow a colon; null if it may commit. */
+    public @Nullable String rollbackReason() {
+        RollbackCause cause = lifecycle.rollbackCause();
+        return cause == null ? null : cause.describe();
     }
 
     /** Whether any resource of this process takes part in the transaction. */
@@ -190,6 +239,11 @@ public final class TransactionControl {
      */
     public Runnable beginWorkBeyondSavepoints(String work) {
         return transaction.work().savepoints().beginWorkBeyondSavepoints(work);
+    }
+
+    /** Like {@link #beginWorkBeyondSavepoints}, for work that has just ended and whose writes the branches have seen. */
+    public void noteWorkBeyondSavepoints(String what) {
+        work.savepoints().noteWorkBeyondSavepoints(what);
     }
 
     /**

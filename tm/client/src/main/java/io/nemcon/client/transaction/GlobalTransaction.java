@@ -137,9 +137,9 @@ public class GlobalTransaction {
 
     /** Throws if a write of the calling thread in this transaction is a risk that is refused. Cheap. */
     public void checkRisksOfChange() throws SQLException {
-        if (!work.servesCalls()) {
+        if (calls().joinCount() == 0) {
             environment.risks().writes().beforeWriteInOwnTransaction();
-            work.onPossibleWrite(true); // The branches report their statements only if the transaction serves calls.
+            work.onPossibleWrite(true); // Otherwise the branches report their statements.
         }
     }
 

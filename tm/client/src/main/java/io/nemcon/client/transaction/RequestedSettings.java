@@ -1,16 +1,22 @@
 package io.nemcon.client.transaction;
 
 import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.core.id.BranchId;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** The isolation level and read-only mode that frameworks have asked for in one transaction. Thread-safe. */
 public final class RequestedSettings {
 
     private volatile BranchSettings configured = BranchSettings.DEFAULTS;
 
-    /** The isolation levels that running methods have asked for. */
-    private final List<Integer> requiredLevels = new CopyOnWriteArrayList<>();
+    /** @param resources tests the hash of a resource's name */
+    private record Method(Thread thread, BranchSettings settings, LongPredicate resources) {}
+
+    /** The running methods that have settings of their own, innermost first. */
+    private final List<Method> methods = new CopyOnWriteArrayList<>();
 
     public void configure(BranchSettings wanted) {
         configured = wanted;
@@ -20,21 +26,20 @@ public final class RequestedSettings {
         return configured;
     }
 
-    /** Raises the isolation level until the returned action runs. */
-    public Runnable requireIsolation(int level) {
-        requiredLevels.add(level);
-        return () -> requiredLevels.remove(Integer.valueOf(level));
+    /** Applies settings to the calling thread's work in these resources, until the returned action runs. */
+    public Runnable beginMethod(BranchSettings settings, LongPredicate resources) {
+        Method method = new Method(Thread.currentThread(), settings, resources);
+        methods.add(0, method);
+        return () -> methods.remove(method);
     }
 
-    int requiredIsolation() {
-        return requiredLevels.isEmpty()
-                ? BranchSettings.DEFAULT_ISOLATION
-                : requiredLevels.stream().reduce(BranchSettings.DEFAULT_ISOLATION, Math::max);
-    }
-
-    BranchSettings ofNextBranch() {
-        BranchSettings wanted = configured;
-        int required = requiredIsolation();
-        return required > wanted.isolation() ? new BranchSettings(required, wanted.readOnly()) : wanted;
+    @Nullable
+    BranchSettings ofMethod(BranchId branch) {
+        for (Method method : methods) {
+            if (method.thread() == Thread.currentThread() && method.resources().test(branch.resourceHash())) {
+                return method.settings();
+            }
+        }
+        return null;
     }
 }

@@ -132,6 +132,16 @@ public final class Savepoints {
         };
     }
 
+    /** Notes that the savepoints which are open can't undo some work that has just ended. */
+    public void noteWorkBeyondSavepoints(String work) {
+        lock.lock();
+        try {
+            List.copyOf(openSavepoints).forEach(point -> noteLastingWork(point, point.rollbacks, work));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** The reply to an asynchronous call may arrive only after the rollback to the savepoint. */
     private void noteLastingWork(Point point, int rollbacksBefore, String work) {
         lock.lock();

@@ -27,6 +27,7 @@ public final class TransactionWork implements BranchContext {
     private final Lifecycle lifecycle;
     private final BranchList branches;
     private volatile boolean hasChanges;
+    private volatile boolean surroundsMethods;
 
     /** Null until it is first used, like the next two fields. They are written under this object's lock. */
     private volatile @Nullable RequestedSettings requestedSettings;
@@ -154,13 +155,32 @@ public final class TransactionWork implements BranchContext {
     @Override
     public BranchSettings settings() {
         RequestedSettings current = requestedSettings;
-        return current == null ? BranchSettings.DEFAULTS : current.ofNextBranch();
+        return current == null ? BranchSettings.DEFAULTS : current.configured();
     }
 
     @Override
-    public int requiredIsolation() {
+    public @Nullable BranchSettings settingsOfMethod(BranchId branch) {
         RequestedSettings current = requestedSettings;
-        return current == null ? BranchSettings.DEFAULT_ISOLATION : current.requiredIsolation();
+        return current == null ? null : current.ofMethod(branch);
+    }
+
+    /** Whether a statement that changes rows has been admitted. */
+    public boolean hasChanges() {
+        return hasChanges;
+    }
+
+    /** Makes the transaction treat the methods that one thread runs in it like calls that it serves. */
+    public void surroundMethods() {
+        surroundsMethods = true;
+    }
+
+    /** Gives back the connections that hold no write, lock or snapshot, unless another thread may be using them. */
+    public void releaseIdleConnections() {
+        if (surroundsMethods && !transaction.calls().isPropagated() && lifecycle.status() == Status.STATUS_ACTIVE) {
+            branches.releaseIdleBranches();
+        } else {
+            transaction.terminator().releaseIdleConnections();
+        }
     }
 
     @Override
@@ -177,7 +197,7 @@ public final class TransactionWork implements BranchContext {
 
     @Override
     public boolean servesCalls() {
-        return transaction.calls().joinCount() > 0;
+        return surroundsMethods || transaction.calls().joinCount() > 0;
     }
 
     @Override

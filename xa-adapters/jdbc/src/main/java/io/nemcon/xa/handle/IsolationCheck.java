@@ -7,10 +7,16 @@ import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes sure that the work of a branch has the isolation level and the snapshot that it needs. Thread-safe. */
+/** Makes sure that the work of a branch has the isolation level, the access mode and the snapshot that it needs. Thread-safe. */
 final class IsolationCheck {
+
+    /** The drivers with which a read-only transaction can't write. Others take the mode as a hint. */
+    private static final Set<String> ENFORCE_READ_ONLY = Set.of("PostgreSQL JDBC Driver", "MySQL Connector/J");
+
+    private static final Set<String> WRITES = Set.of("insert", "update", "delete", "merge", "replace", "truncate");
 
     private final BranchId id;
     private final Connection connection;
@@ -36,7 +42,7 @@ final class IsolationCheck {
         this.snapshot = markers == null ? null : new SnapshotCheck(markers, connection);
     }
 
-    /** Refuses work that would read from a stale snapshot, or at too low a level. */
+    /** Refuses work that would read from a stale snapshot, or that does not fit the settings of its method. */
     void beforeWork(SqlText text) throws SQLException {
         Optional<String> stale = snapshot == null ? Optional.empty() : snapshot.beforeStatement(text);
         if (stale.isPresent()) {
@@ -44,11 +50,26 @@ final class IsolationCheck {
             context.setRollbackOnly(stale.get(), refusal);
             throw refusal;
         }
-        requireLevel(text);
+        BranchSettings method = context.settingsOfMethod(id);
+        if (method != null) {
+            requireLevel(method.isolation(), text);
+        }
+        if (method != null && method.readOnly() && !text.onlyReads()) {
+            refuseWrite(text);
+        }
     }
 
-    private void requireLevel(SqlText text) throws SQLException {
-        int required = context.requiredIsolation();
+    /** The transaction may write, so the database itself would not refuse the statement. */
+    private void refuseWrite(SqlText text) throws SQLException {
+        for (SqlText statement : text.statements()) {
+            if ((WRITES.contains(statement.firstWord()) || statement.isDefinition())
+                    && ENFORCE_READ_ONLY.contains(connection.getMetaData().getDriverName())) {
+                throw new SQLException("cannot execute " + statement.beginning() + " in a read-only method", "25006");
+            }
+        }
+    }
+
+    private void requireLevel(int required, SqlText text) throws SQLException {
         if (required <= verifiedIsolation || SqlText.READ.equals(text)) {
             return;
         }
@@ -56,8 +77,8 @@ final class IsolationCheck {
         if (actual < required) {
             throw new SQLException(
                     "this method asks for a higher isolation level than that with which transaction " + id.gtrid()
-                            + " has already used its database here. Give the earlier method the same level, or set"
-                            + " it on the data source",
+                            + " has already used its database here. Give the earlier work the same level, set it on"
+                            + " the data source, or give this method the propagation REQUIRES_NEW",
                     "25001");
         }
         verifiedIsolation = actual;

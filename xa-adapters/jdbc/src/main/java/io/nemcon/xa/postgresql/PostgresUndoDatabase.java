@@ -106,7 +106,7 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
 
     @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection connection) throws SQLException {
-        if (context.reliesOnLocks() || context.settings().isolation() != BranchSettings.DEFAULT_ISOLATION) {
+        if (context.reliesOnLocks() || context.isolationOf(id) != BranchSettings.DEFAULT_ISOLATION) {
             settler.awaitPendingCommits(); // The branch may keep its first snapshot.
         }
         try {

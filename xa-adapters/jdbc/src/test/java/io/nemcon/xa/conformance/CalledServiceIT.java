@@ -2,10 +2,13 @@ package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.HostedClient;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.client.jta.TransactionControl;
@@ -37,7 +40,9 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a service with a pool of one connection holds between the calls of its callers' transactions. */
 @ParameterizedClass
@@ -172,6 +177,43 @@ class CalledServiceIT {
                 .hasMessageContaining("asks for a higher isolation level");
     }
 
+    /** A listener's transaction begins in its own process, and is otherwise like a call. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMethodOfAListenerGetsAHigherIsolationLevelAfterARead(boolean commits) throws Exception {
+        int before = committedBalance();
+        service.transactionManager().begin();
+        open.add(service.transactionManager().getTransaction());
+        control().surroundMethods();
+        inMethod(
+                new BranchSettings(Connection.TRANSACTION_READ_COMMITTED, true),
+                () -> query(source.getConnection(), READ));
+        assertThat(inMethod(new BranchSettings(Connection.TRANSACTION_REPEATABLE_READ, false), () -> {
+                    update(WRITE);
+                    return source.getConnection().getTransactionIsolation();
+                }))
+                .isEqualTo(Connection.TRANSACTION_REPEATABLE_READ);
+        open.clear();
+        if (commits) {
+            service.transactionManager().commit();
+        } else {
+            service.transactionManager().rollback();
+        }
+        await().until(() -> committedBalance() == before + (commits ? 1 : 0));
+    }
+
+    @Test
+    void aReadOnlyMethodCannotWriteIfItsDriverWouldRefuseThat() throws Exception {
+        BranchSettings readOnly = new BranchSettings(BranchSettings.DEFAULT_ISOLATION, true);
+        Throwable refusal = catchThrowable(() ->
+                call(begin(), Connection.TRANSACTION_READ_COMMITTED, () -> inMethod(readOnly, () -> update(WRITE))));
+        if (combination.name().matches("POSTGRES_.*|MYSQL_TWO_PHASE")) { // Undo mode uses MariaDB's driver.
+            assertThat(refusal).as("%s", combination).hasMessageContaining("in a read-only method");
+        } else {
+            assertThat(refusal).isNull();
+        }
+    }
+
     @Test
     void aCallKnowsWhetherItHasWrittenWhateverEarlierCallsDid() throws Exception {
         Order order = begin();
@@ -204,12 +246,16 @@ class CalledServiceIT {
     @SuppressWarnings("try") // The scope only has to be closed.
     private <T> T call(Order order, int isolation, Callable<T> work) throws Exception {
         try (JoinedScope scope = service.propagation().join(order.context())) {
-            Runnable endMethod = control().requireIsolation(isolation);
-            try {
-                return work.call();
-            } finally {
-                endMethod.run();
-            }
+            return inMethod(new BranchSettings(isolation, false), work);
+        }
+    }
+
+    private <T> T inMethod(BranchSettings settings, Callable<T> work) throws Exception {
+        Runnable endMethod = control().beginMethod(settings, resource -> true);
+        try {
+            return work.call();
+        } finally {
+            endMethod.run();
         }
     }
 

@@ -171,6 +171,7 @@ class SpringServicesIT {
         "read-then-change read-then-change, 8, 10",
         "read-then-take-in-new, 9, 9",
         "take-by-listener take-by-listener, 8, 8",
+        "take-nested take-nested, 8, 8",
         "take-read-only, 10, 10",
         "take-then-hide, 9, 9",
         "query-then-hide, 10, 10"
@@ -211,13 +212,6 @@ class SpringServicesIT {
         transaction.commit();
 
         assertThat(withOpenInView.pieces()).isEqualTo(9);
-    }
-
-    /** Spring gives such a method a savepoint but no entity manager, so nothing would write its changes. */
-    @Test
-    void anOutermostMethodThatIsNestedIsRefused() throws Exception {
-        transaction.begin();
-        assertThat(withoutOpenInView.call("take-nested")).containsExactly("NestedTransactionNotSupportedException");
     }
 
     @Test

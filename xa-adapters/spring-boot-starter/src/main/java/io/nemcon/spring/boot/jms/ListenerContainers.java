@@ -8,6 +8,7 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
 import io.nemcon.spring.boot.transaction.JoiningManagers;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Topic;
 import java.lang.reflect.Method;
@@ -17,6 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.PropertyAccessor;
+import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
@@ -43,6 +46,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifecycle {
 
+    private static final String BOOTS_CONFIGURER = "DefaultJmsListenerContainerFactoryConfigurer";
     private static final String TRANSACTED = "spring.jms.listener.session.transacted";
 
     /** The setters that a container and a factory of containers both have. */
@@ -98,8 +102,20 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
                             factory::setCacheLevel,
                             factory::setTransactionManager,
                             factory::setSessionTransacted));
+        } else if (bean.getClass().getSimpleName().equals(BOOTS_CONFIGURER)) {
+            surroundListeners(PropertyAccessorFactory.forDirectFieldAccess(bean));
         }
         return bean;
+    }
+
+    /**
+     * A listener that gets its manager from Spring Boot has no transaction without Nemcon. One whose container the
+     * application has given a manager is an outermost method itself.
+     */
+    private static void surroundListeners(PropertyAccessor configurer) {
+        if (configurer.getPropertyValue("transactionManager") instanceof SpringTransactionManager manager) {
+            configurer.setPropertyValue("transactionManager", manager.surrounding());
+        }
     }
 
     /** Returns a container that is never started, because a factory does not show its settings. */

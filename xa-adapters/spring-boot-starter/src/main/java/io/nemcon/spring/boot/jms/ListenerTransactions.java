@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.client.risk.RiskRefusedException;
-import io.nemcon.spring.boot.transaction.ListenerScope;
+import io.nemcon.spring.boot.scope.Scope;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -11,7 +11,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.util.ObjectUtils;
 
 /**
  * The transactions of a listener container that keeps its consumer. A container takes every TransactionException for a
@@ -40,7 +39,10 @@ final class ListenerTransactions implements PlatformTransactionManager {
                     "the listener takes no more messages: " + refused.getMessage(), refused);
         }
         TransactionStatus status = jta.getTransaction(definition);
-        ListenerScope.open(ObjectUtils.identityToString(definition), refusal -> refusals.put(definition, refusal));
+        Scope scope = Scope.current();
+        if (scope != null) {
+            scope.onRefusal(refusal -> refusals.put(definition, refusal));
+        }
         return status;
     }
 

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.joined;
 
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.scope.BoundEntityManagers;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Collection;

@@ -4,6 +4,8 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.context.JoinListener;
 import io.nemcon.client.context.JoinRefusedException;
 import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.scope.Jpa;
+import io.nemcon.spring.boot.scope.PersistenceContexts;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;

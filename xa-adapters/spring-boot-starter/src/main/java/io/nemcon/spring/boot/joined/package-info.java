@@ -1,8 +1,8 @@
 /**
- * Spring in a transaction that it did not begin, such as that of a caller. Synchronizations are completed with that
- * transaction. Entity managers end with each outermost method, or with the transaction if the application asks for that.
+ * Spring's synchronization in the transaction of a calling service. It moves from each call to the next, and is completed
+ * with that transaction.
  *
- * <p>May import: the client, Spring, Jakarta Persistence. Start reading at
+ * <p>May import: the client, the scopes of methods, Spring, Jakarta Persistence. Start reading at
  * {@link io.nemcon.spring.boot.joined.JoinedSynchronization}.
  */
 @NullMarked

@@ -4,7 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.spring.boot.scope.BoundResource;
 import io.nemcon.xa.hibernate.NemconJtaPlatform;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Locale;
@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -71,8 +72,10 @@ public final class HibernateUnit implements SharedConnections.TenantUnit {
         this.enlistments = enlistments;
         this.shared = beans.getBean(SharedConnections.class);
         this.excluded = enlistments.isExcluded(name);
-        this.isPrimary = SingletonSupplier.of(
-                () -> beans.getBeanProvider(EntityManagerFactory.class).getIfUnique() == bean.getObject());
+        this.isPrimary = SingletonSupplier.of(() -> {
+            Object primary = beans.getBeanProvider(EntityManagerFactory.class).getIfUnique();
+            return primary != null && is(TransactionSynchronizationUtils.unwrapResourceIfNecessary(primary));
+        });
     }
 
     /** Called before the unit is initialized. */

@@ -5,12 +5,16 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
+import io.nemcon.spring.boot.scope.JtaUnit;
+import io.nemcon.spring.boot.scope.WatchedEntityManager;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +22,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -45,6 +50,8 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
     private final Enlistments enlistments;
     private final boolean managersJoin;
     private final Set<String> jtaUnits = ConcurrentHashMap.newKeySet();
+    private final Map<String, JtaUnit> unitsByName = new ConcurrentHashMap<>();
+    private final List<JtaUnit> units = new CopyOnWriteArrayList<>();
     private final List<Runnable> checksWhenOpen = new CopyOnWriteArrayList<>();
 
     public PersistenceUnits(ConfigurableListableBeanFactory beans, Enlistments enlistments, boolean managersJoin) {
@@ -123,6 +130,10 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
     /** A persistence.xml or a unit manager of the application's own has the last word. */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        JtaUnit known = unitsByName.get(name);
+        if (known != null && known.is(bean)) { // The product of the factory bean.
+            return WatchedEntityManager.factoryOf(known, beans.getBean(Nemcon.class));
+        }
         if (!(bean instanceof LocalContainerEntityManagerFactoryBean unit) || !jtaUnits.contains(name)) {
             return bean;
         }
@@ -146,7 +157,16 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
         if (isEclipseLink(unit)) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));
         }
+        JtaUnit opened = new JtaUnit(Objects.requireNonNull(unit.getObject()));
+        units.remove(unitsByName.put(name, opened));
+        units.add(opened);
         return bean;
+    }
+
+    /** Returns the units that use JTA, including those that are opened later. */
+    public static List<JtaUnit> jtaUnitsOf(ListableBeanFactory beans) {
+        PersistenceUnits all = beans.getBeanProvider(PersistenceUnits.class).getIfAvailable();
+        return all == null ? List.of() : all.units;
     }
 
     private static boolean isEclipseLink(LocalContainerEntityManagerFactoryBean unit) {

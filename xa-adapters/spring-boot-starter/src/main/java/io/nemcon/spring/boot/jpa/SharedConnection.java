@@ -1,6 +1,6 @@
 package io.nemcon.spring.boot.jpa;
 
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.spring.boot.scope.BoundResource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.jpa;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.spring.boot.scope.BoundResource;
 import io.nemcon.xa.spi.BranchHandle;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.locking;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.lock.LockException;
+import io.nemcon.spring.boot.scope.BoundResource;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.SystemException;
@@ -53,7 +54,9 @@ final class FreshReads implements BeanPostProcessor, PriorityOrdered {
             if (hasMyBatis) {
                 MyBatis.clearCache(resource);
             }
-            if (hasJpa) {
+            if (hasJpa
+                    && (!(resource instanceof BoundResource.Value bound)
+                            || bound.owner().holdsEntities())) {
                 Jpa.renew(resource, hasHibernate, nemcon);
             }
         }

@@ -13,8 +13,7 @@ final class GroupRequirement {
     static void check(Environment environment, String user) {
         Binder properties = Binder.get(environment);
         LockProperties locks = properties.bindOrCreate("nemcon.locks", LockProperties.class);
-        boolean hasGroup =
-                !properties.bind("nemcon.group", String.class).orElse("").isBlank();
+        boolean hasGroup = properties.bind("nemcon.group", String[].class).orElse(new String[0]).length > 0;
         boolean inMemory = properties.bind("nemcon.in-memory", Boolean.class).orElse(false)
                 && !properties.bind("nemcon.folder", String.class).isBound();
         if (locks.isRequireGroup() && !hasGroup && !inMemory) {

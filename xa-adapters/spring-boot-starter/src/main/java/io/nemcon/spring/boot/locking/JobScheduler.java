@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.locking;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ final class JobScheduler implements SmartInitializingSingleton, SmartLifecycle, 
             JobTransaction transaction = new JobTransaction(
                     job,
                     ScheduleTable.open(source),
-                    beans.getBean(PlatformTransactionManager.class),
+                    SpringTransactionManager.surrounding(beans.getBean(PlatformTransactionManager.class)),
                     beans.getBean(Nemcon.class).userTransaction());
             transaction.check();
             return transaction;

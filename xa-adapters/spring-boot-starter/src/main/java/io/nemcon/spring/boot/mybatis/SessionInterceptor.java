@@ -3,6 +3,8 @@ package io.nemcon.spring.boot.mybatis;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.spring.boot.routing.Routers;
+import io.nemcon.spring.boot.scope.Scope;
+import io.nemcon.spring.boot.scope.Synchronizations;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.lang.reflect.InvocationTargetException;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.List;
 import java.util.Set;
+import org.apache.ibatis.cache.Cache;
 import org.apache.ibatis.cache.CacheKey;
 import org.apache.ibatis.executor.Executor;
 import org.apache.ibatis.mapping.BoundSql;
@@ -22,11 +25,17 @@ import org.apache.ibatis.reflection.ExceptionUtil;
 import org.apache.ibatis.session.ResultHandler;
 import org.apache.ibatis.session.RowBounds;
 import org.jspecify.annotations.Nullable;
+import org.mybatis.spring.SqlSessionUtils;
 import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Runs around the statements of one MyBatis session, which lasts as long as its transaction. When a router's key
+ * Runs around the statements of one MyBatis session, which lasts as long as its outermost method. When a router's key
  * changes, the session's cached rows, reused statements and open batch all belong to the former database.
+ *
+ * <p>Outside of transactional methods each statement has a session of its own, as it does without Nemcon.
+ * A session that ends before its transaction keeps uncommitted rows out of the second-level cache.
  */
 @Intercepts({
     @Signature(
@@ -77,21 +86,32 @@ final class SessionInterceptor implements Interceptor {
         List<@Nullable Object> requests = routers.requests();
         Transaction current = nemcon.transactionManager().getTransaction();
         int joins = current == null ? lastJoins : TransactionControl.of(current).joinCount();
+        Executor session = (Executor) call.getTarget();
+        Scope scope = Scope.current();
         if (lastRequests != null && (!lastRequests.equals(requests) || joins != lastJoins)) {
-            Executor session = (Executor) call.getTarget();
             session.flushStatements();
             session.clearLocalCache();
+        }
+        if (Scope.isOutsideOfMethods()) { // MyBatis ends a session after its statement if Spring does not know it.
+            Synchronizations.remove(one -> one.getClass().getEnclosingClass() == SqlSessionUtils.class)
+                    .forEach(TransactionSynchronization::suspend);
         }
         lastRequests = requests;
         lastJoins = joins;
         if (joins > 0 && current != null && call.getMethod().getName().equals("update")) {
             TransactionControl.of(current).holdChangesInMemory(); // A batch executor sends its statements later.
         }
-        if (call.getArgs()[0] instanceof MappedStatement query
-                && query.getCache() != null
-                && query.isUseCache()
-                && routers.isAnySwitched()) {
-            call.getArgs()[0] = withoutSharedCache(query);
+        if (call.getArgs()[0] instanceof MappedStatement statement && statement.getCache() != null) {
+            if (scope != null
+                    && statement.isFlushCacheRequired()
+                    && TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.registerSynchronization(new ClearAtEnd(statement.getCache()));
+            }
+            boolean seesOwnWrites =
+                    scope != null && scope.commitsLater() && scope.control().hasChangedRows();
+            if (statement.isUseCache() && (seesOwnWrites || routers.isAnySwitched())) {
+                call.getArgs()[0] = withoutSharedCache(statement);
+            }
         }
         try {
             return call.proceed();
@@ -101,9 +121,15 @@ final class SessionInterceptor implements Interceptor {
         }
     }
 
-    /**
-     * The second-level cache does not tell databases apart, so it is left to the one on which the transaction began.
-     */
+    /** The session updates the cache before the commit, which may fail, or come after others have cached the old rows. */
+    private record ClearAtEnd(Cache cache) implements TransactionSynchronization {
+        @Override
+        public void afterCompletion(int status) {
+            cache.clear();
+        }
+    }
+
+    /** The second-level cache tells neither databases nor transactions apart. */
     private static MappedStatement withoutSharedCache(MappedStatement query) {
         String[] resultSets = query.getResultSets();
         return new MappedStatement.Builder(

@@ -4,6 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
+import io.nemcon.spring.boot.scope.Scope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -130,33 +132,36 @@ public final class RoutedDataSource {
         targets.all().forEach(target -> beneath(target.enlisted()).ifPresent(inner -> inner.servesJpa(unit)));
     }
 
-    /** Notes the key with which a transaction begins, or with which Spring first takes part in one. */
-    void begin(boolean newTransaction) {
-        // The connections of a joined call outlast its methods, and follow only the routes that they were opened with.
-        Routes routes = JoinedSynchronization.current() == null ? null : routes();
-        if (routes == null) {
-            routes = new Routes(newTransaction && router.hasOwnTransaction());
-            keep(routes);
-        }
-        noteKey(routes);
+    /** Called when Spring begins a transaction. */
+    void begin() {
+        keep(new Routes(router.hasOwnTransaction()));
     }
 
     /**
-     * Notes the key with which a method begins whose own transaction manager would have taken a connection now. Returns
-     * what restores the earlier one.
+     * Called when an outermost method begins. Returns what ends its choice of a target.
+     *
+     * @param choosesNow whether its transaction manager would have taken a connection now, so that the current key counts
      */
-    public Runnable beginMethod() {
-        Routes routes = routes();
-        if (routes == null) {
-            return () -> {};
+    public Runnable beginMethod(boolean choosesNow) {
+        Routes known = routes();
+        Routes routes = known == null ? new Routes(false) : known;
+        if (known == null) {
+            keep(routes);
         }
         Route home = routes.home;
         Route whileNoKey = routes.whileNoKey;
-        noteKey(routes);
+        if (choosesNow) {
+            noteKey(routes);
+        }
         return () -> {
             routes.home = home;
             routes.whileNoKey = whileNoKey;
         };
+    }
+
+    /** Returns the targets that have been enlisted so far. */
+    public Stream<DataSource> targets() {
+        return targets.all().stream().map(RouteTargets.Target::enlisted);
     }
 
     private void noteKey(Routes routes) {
@@ -164,14 +169,6 @@ public final class RoutedDataSource {
         Route first = namedIfAny(routes);
         routes.whileNoKey = first != null && router.key() != null ? first : null;
         routes.home = behindLazyProxy ? null : first;
-    }
-
-    void forgetKey() {
-        Routes routes = routes();
-        if (routes != null) {
-            routes.home = null;
-            routes.whileNoKey = null;
-        }
     }
 
     /** Calls that are served at the same time, or while the caller waits, each have routes of their own. */
@@ -208,10 +205,10 @@ public final class RoutedDataSource {
         }
     }
 
-    /** Returns a value that changes with the database that the calling thread asks for; null if it has no routes. */
+    /** Returns a value that changes with the database that the calling thread asks for; null if it has no choice. */
     @Nullable
     Object request() {
-        Routes routes = routes();
+        Routes routes = ignoresSwitches() ? null : routes();
         Route named = routes == null ? null : namedIfAny(routes);
         return named == null ? null : List.of(named, router.key() == null);
     }
@@ -287,11 +284,10 @@ public final class RoutedDataSource {
         Route home = routes.home;
         if (home == null) {
             home = named(routes);
-            routes.home = home;
+            routes.home = Scope.isOutsideOfMethods() ? null : home;
             return home;
         }
-        boolean fixed = servesJpa || routing == Routing.TRANSACTION;
-        Route named = fixed ? namedIfAny(routes) : named(routes);
+        Route named = ignoresSwitches() ? namedIfAny(routes) : named(routes);
         if (named == null || named.equals(home)) {
             return home;
         }
@@ -303,6 +299,10 @@ public final class RoutedDataSource {
             LOG.info("{} Further switches are not logged.", describeIgnoredSwitch(home, named, obstacle.get()));
         }
         return home;
+    }
+
+    private boolean ignoresSwitches() {
+        return servesJpa || routing == Routing.TRANSACTION;
     }
 
     private String describeIgnoredSwitch(Route home, Route named, String obstacle) {

@@ -14,14 +14,13 @@ public final class Routers {
         all.add(router);
     }
 
-    /** Called when Spring begins a transaction, or first takes part in one that it has not begun. */
-    public void begin(boolean newTransaction) {
-        all.forEach(router -> router.begin(newTransaction));
+    public List<RoutedDataSource> all() {
+        return all;
     }
 
-    /** Called when the outermost method of a joined call has ended, so that the next statement chooses anew. */
-    public void forgetKeys() {
-        all.forEach(RoutedDataSource::forgetKey);
+    /** Called when Spring begins a transaction. */
+    public void begin() {
+        all.forEach(RoutedDataSource::begin);
     }
 
     /** Called before Spring commits or rolls back the transaction that this object stands for. */

@@ -1,8 +1,8 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -25,7 +25,7 @@ record JpaFlushCheck(ListableBeanFactory beans, ServicesProperties.PersistenceCo
             return;
         }
         beans.getBeansOfType(TransactionManager.class).forEach((name, manager) -> {
-            if (manager instanceof JtaTransactionManager && !(manager instanceof ParticipatingTransactionManager)) {
+            if (manager instanceof JtaTransactionManager && !(manager instanceof SpringTransactionManager)) {
                 throw new UnsafeBeanException(
                         "The bean '" + name + "' is a " + manager.getClass().getName() + ", which does not flush JPA at"
                                 + " the end of a request that joins its caller's transaction. A second call in that"

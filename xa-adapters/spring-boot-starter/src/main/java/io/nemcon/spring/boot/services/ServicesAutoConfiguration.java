@@ -7,12 +7,10 @@ import io.nemcon.services.grpc.JoiningGrpcCalls;
 import io.nemcon.servlet.TransactionFilter;
 import io.nemcon.servlet.UnlistedHeaders;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.spring.boot.joined.ReadingEntityManagers;
 import io.nemcon.spring.boot.joined.SynchronizationOpener;
 import io.nemcon.spring.boot.services.ServicesProperties.Join;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -130,11 +128,6 @@ public class ServicesAutoConfiguration {
     @Conditional(RequestsJoin.class)
     @ConditionalOnClass(name = {"jakarta.persistence.EntityManagerFactory", "org.springframework.orm.jpa.JpaDialect"})
     static class Jpa {
-
-        @Bean
-        static ReadingEntityManagers nemconReadingEntityManagers(BeanFactory beans) {
-            return new ReadingEntityManagers(() -> beans.getBean(Nemcon.class));
-        }
 
         @Bean
         JpaFlushCheck nemconJpaFlushCheck(ListableBeanFactory beans, ServicesProperties properties) {

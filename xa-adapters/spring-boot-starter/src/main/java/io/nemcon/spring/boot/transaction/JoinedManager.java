@@ -1,17 +1,16 @@
 package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.client.branch.BranchSettings;
-import io.nemcon.client.jta.TransactionControl;
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.spring.boot.scope.JtaUnit;
+import io.nemcon.spring.boot.scope.Scope;
+import io.nemcon.spring.boot.transaction.OutermostMethods.Coverage;
 import jakarta.transaction.Transaction;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
@@ -19,7 +18,6 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Takes the place of a local transaction manager of the application. All of these share Nemcon's transactions, and each
@@ -28,7 +26,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * <table>
  *   <caption>A method of this manager, called from one of another manager</caption>
  *   <tr><th>the caller's transaction<th>the method
- *   <tr><td>may write, or both only read<td>takes part in it, with its own entity manager and isolation level
+ *   <tr><td>may write, or both only read<td>takes part in it, as one of the {@link OutermostMethods}
  *   <tr><td>is read-only, and the method is not<td>begins a transaction, as it does without Nemcon
  *   <tr><td>was begun while one of this manager was suspended<td>is refused, unless it asks for a new transaction
  * </table>
@@ -37,21 +35,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class JoinedManager extends SpringTransactionManager {
 
     private final transient List<Member> members;
-    private final transient List<Member> all;
     private final transient OpenMethods methods;
 
     /** The transactions that methods have begun although Spring takes them for participants. */
     private final transient Set<Transaction> ownTransactions = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param members several only in place of a chain of managers
-     * @param all the members of all joined managers, to which more may be added
-     */
-    JoinedManager(
-            Nemcon nemcon, ListableBeanFactory beans, List<Member> members, List<Member> all, OpenMethods methods) {
+    /** @param members several only in place of a chain of managers */
+    JoinedManager(Nemcon nemcon, ListableBeanFactory beans, List<Member> members, OpenMethods methods) {
         super(nemcon, beans);
         this.members = members;
-        this.all = all;
         this.methods = methods;
     }
 
@@ -66,6 +58,7 @@ final class JoinedManager extends SpringTransactionManager {
         setFailEarlyOnGlobalRollbackOnly(local.isFailEarlyOnGlobalRollbackOnly());
         setRollbackOnCommitFailure(local.isRollbackOnCommitFailure());
         setTransactionExecutionListeners(local.getTransactionExecutionListeners());
+        afterPropertiesSet();
     }
 
     @Override
@@ -92,85 +85,87 @@ final class JoinedManager extends SpringTransactionManager {
     }
 
     @Override
-    protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
-        super.methodBegins(status, definition);
-        Transaction transaction = status.hasTransaction() ? current() : null;
-        if (transaction == null || status.isNewTransaction()) {
-            enter(members, status, definition, transaction);
-            return;
-        }
-        refuseIfDisplaced();
-        List<Member> inside = methods.membersIn(transaction);
-        List<Member> entering = members.stream()
+    boolean hasJpa() {
+        return members.stream().anyMatch(member -> !member.units().isEmpty());
+    }
+
+    @Override
+    boolean isOutermost(int propagation) {
+        Transaction transaction = current();
+        List<Member> inside = transaction == null ? List.of() : methods.membersIn(transaction);
+        return inside.isEmpty()
+                ? super.isOutermost(propagation)
+                : propagation != TransactionDefinition.PROPAGATION_SUPPORTS
+                        && !entering(inside).isEmpty();
+    }
+
+    private List<Member> entering(List<Member> inside) {
+        return members.stream()
                 .filter(member -> inside.stream().noneMatch(other -> other.identity() == member.identity()))
                 .toList();
-        if (entering.isEmpty()) {
-            return;
-        }
-        if (!definition.isReadOnly() && control().settings().readOnly()) {
-            DefaultTransactionDefinition own = new DefaultTransactionDefinition(definition);
-            own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-            MethodScope.of(status).ownTransaction = getTransaction(own);
-            ownTransactions.add(Objects.requireNonNull(current()));
-            return;
-        }
-        try {
-            if (!inside.isEmpty()) {
-                entering.forEach(member -> member.route(MethodScope.of(status)));
-                applyIsolation(definition.getIsolationLevel(), inside, entering, MethodScope.of(status));
-                String outer = String.valueOf(TransactionSynchronizationManager.getCurrentTransactionName());
-                watchMovedCommit(outer, status, definition);
-            }
-            enter(entering, status, definition, transaction);
-        } catch (RuntimeException failed) {
-            MethodScope.of(status).end(false);
-            throw failed;
-        }
     }
 
-    private void enter(
-            List<Member> entering,
-            DefaultTransactionStatus status,
-            TransactionDefinition definition,
-            @Nullable Transaction transaction) {
-        Runnable leave = methods.add(new OpenMethods.Frame(entering, status, transaction));
-        MethodScope.of(status).atEnd(succeeded -> leave.run());
-        Consumer<BoundResource> owner = MethodScope.ownerFor(status);
-        if (transaction != null) {
-            all.forEach(member -> member.bind(owner));
-            entering.forEach(member -> member.beginMethod(status, definition));
+    @Override
+    void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
+        Transaction transaction = status.hasTransaction() ? current() : null;
+        if (transaction != null && !status.isNewTransaction()) {
+            refuseIfDisplaced();
+        }
+        if (transaction == null) {
+            methods.add(new OpenMethods.Frame(members, status, null));
+        } else if (!isOutermost(definition.getPropagationBehavior())) {
+            participate();
+        } else if (!definition.isReadOnly() && control().settings().readOnly()) {
+            beginOwnTransaction(status, definition);
+        } else {
+            enter(transaction, status, definition);
         }
         if (status.isNewSynchronization()) {
-            methods.displaced().forEach(member -> member.block(refusalOf(member), members, owner));
+            methods.displaced()
+                    .forEach(member -> member.block(refusalOf(member), members, MethodScope.ownerFor(status)));
         }
     }
 
-    /** Each database gets the level of the method that uses it first, and keeps it until the transaction ends. */
-    private void applyIsolation(int wanted, List<Member> inside, List<Member> entering, MethodScope scope) {
-        TransactionControl control = control();
-        BranchSettings outer = control.settings();
-        if (wanted != outer.isolation()) {
-            inside.forEach(Member::connect);
-            control.configure(new BranchSettings(wanted, outer.readOnly()));
-            scope.atEnd(succeeded -> control.configure(outer));
-        }
-        if (wanted == TransactionDefinition.ISOLATION_DEFAULT) {
-            return;
-        }
-        for (Member member : entering) {
-            Integer level = member.connect();
-            if (level != null && level < wanted) {
-                throw new IllegalTransactionStateException(
-                        "A method of '" + member.manager() + "' asks for a higher isolation"
-                                + " level than that with which this transaction has already used its database. Give the earlier"
-                                + " method the same level, or give this one the propagation REQUIRES_NEW.");
-            }
+    private void beginOwnTransaction(DefaultTransactionStatus status, TransactionDefinition definition) {
+        DefaultTransactionDefinition own = new DefaultTransactionDefinition(definition);
+        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        MethodScope.of(status).ownTransaction = getTransaction(own);
+        ownTransactions.add(Objects.requireNonNull(current()));
+    }
+
+    /** The first method of a transaction also covers the routers and the units that have no manager. */
+    private void enter(Transaction transaction, DefaultTransactionStatus status, TransactionDefinition definition) {
+        List<Member> inside = methods.membersIn(transaction);
+        List<Member> entering = entering(inside);
+        Coverage all = everything();
+        Stream<JtaUnit> unmanaged = all.units().stream().filter(unit -> inside.isEmpty() && !unit.hasManager());
+        List<JtaUnit> units =
+                entering.stream().flatMap(member -> member.units().stream()).toList();
+        Coverage covered = new Coverage(
+                resource -> uses(entering, resource) || (hasUnknownResources(entering) && !uses(inside, resource)),
+                inside.isEmpty()
+                        ? all.routers()
+                        : entering.stream()
+                                .flatMap(member -> member.router().stream())
+                                .toList(),
+                Stream.concat(units.stream(), unmanaged).toList());
+        beginOutermost(
+                status,
+                definition,
+                covered,
+                units.stream().<Object>map(JtaUnit::factory).toList());
+        if (Objects.requireNonNull(MethodScope.of(status).scope).kind() == Scope.Kind.METHOD) {
+            MethodScope.of(status).undoAtEnd(methods.add(new OpenMethods.Frame(entering, status, transaction)));
         }
     }
 
-    /** Each member binds the tenant of its own unit. */
-    @Override
-    void bindTenantOfPrimaryUnit(DefaultTransactionStatus status) {}
+    private static boolean uses(List<Member> some, long resource) {
+        return some.stream().flatMap(Member::resources).anyMatch(name -> name.hash() == resource);
+    }
+
+    private static boolean hasUnknownResources(List<Member> some) {
+        return some.stream().anyMatch(member -> member.resources().findAny().isEmpty());
+    }
 
     @Override
     protected void prepareForCommit(DefaultTransactionStatus status) {

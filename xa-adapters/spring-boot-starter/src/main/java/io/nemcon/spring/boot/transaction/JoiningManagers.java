@@ -5,13 +5,14 @@ import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.jpa.CustomDialects;
 import io.nemcon.spring.boot.jpa.Enlistments;
+import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
+import io.nemcon.spring.boot.scope.JtaUnit;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -40,7 +41,6 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
     private final ListableBeanFactory beans;
     private final Enlistments enlistments;
     private final boolean enabled;
-    private final List<Member> members = new CopyOnWriteArrayList<>();
     private final OpenMethods methods = new OpenMethods();
 
     public JoiningManagers(ListableBeanFactory beans, Enlistments enlistments, boolean enabled) {
@@ -94,8 +94,7 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
     }
 
     private JoinedManager joined(AbstractPlatformTransactionManager replaced, Member member) {
-        members.add(member);
-        JoinedManager joined = new JoinedManager(beans.getBean(Nemcon.class), beans, List.of(member), members, methods);
+        JoinedManager joined = new JoinedManager(beans.getBean(Nemcon.class), beans, List.of(member), methods);
         joined.copySettingsOf(replaced);
         return joined;
     }
@@ -128,8 +127,7 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
             PlatformTransactionManager replaced = join(link, name + "-" + (links.size() + ofChain.size()));
             if (replaced instanceof ManagerAdapter adapter && adapter.manager() instanceof JoinedManager one) {
                 if (ofChain.isEmpty()) {
-                    JoinedManager merged =
-                            new JoinedManager(beans.getBean(Nemcon.class), beans, ofChain, members, methods);
+                    JoinedManager merged = new JoinedManager(beans.getBean(Nemcon.class), beans, ofChain, methods);
                     merged.copySettingsOf(one);
                     links.add(merged);
                 }
@@ -184,7 +182,11 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
             CustomDialects.skippedCode(manager.getJpaDialect()).ifPresent(skipped -> {
                 throw cannotJoin(name, skipped, RiskKind.CUSTOM_JPA_DIALECT.remedy());
             });
-            Member member = new JpaMember(name, manager, factory, joining.beans.getBean(SharedConnections.class));
+            JtaUnit managed = PersistenceUnits.jtaUnitsOf(joining.beans).stream()
+                    .filter(known -> known.is(factory))
+                    .findFirst()
+                    .orElseGet(() -> new JtaUnit(factory));
+            Member member = new JpaMember(name, manager, managed);
             return new JpaManagerAdapter(joining.joined(manager, member), manager);
         }
     }

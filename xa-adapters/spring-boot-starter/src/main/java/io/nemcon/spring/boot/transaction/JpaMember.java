@@ -1,40 +1,29 @@
 package io.nemcon.spring.boot.transaction;
 
-import io.nemcon.spring.boot.joined.BoundResource;
-import io.nemcon.spring.boot.joined.JoinedSynchronization;
-import io.nemcon.spring.boot.joined.ScopedEntityManagers;
-import io.nemcon.spring.boot.jpa.SharedConnections;
+import io.nemcon.spring.boot.scope.BoundResource;
+import io.nemcon.spring.boot.scope.JtaUnit;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.orm.jpa.SharedEntityManagerCreator;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.util.ReflectionUtils;
 
 /** The persistence unit of a {@link JpaTransactionManager}. Loaded only in applications with JPA. Thread-safe. */
 final class JpaMember extends Member {
 
-    private final ScopedEntityManagers.Unit unit;
-    private final SharedConnections connections;
+    private final JtaUnit unit;
 
-    JpaMember(String name, JpaTransactionManager manager, EntityManagerFactory factory, SharedConnections connections) {
+    JpaMember(String name, JpaTransactionManager manager, JtaUnit managed) {
         super(name, manager.getDataSource(), manager.getDataSource());
         // This method applies the manager's properties and its initializer, which may enable filters.
         Method opener = Objects.requireNonNull(
                 ReflectionUtils.findMethod(JpaTransactionManager.class, "createEntityManagerForTransaction"));
         ReflectionUtils.makeAccessible(opener);
-        this.unit = new ScopedEntityManagers.Unit(
-                factory,
-                manager.getJpaDialect(),
-                () -> (EntityManager) Objects.requireNonNull(ReflectionUtils.invokeMethod(opener, manager)),
-                SharedEntityManagerCreator.createSharedEntityManager(factory));
-        this.connections = connections;
+        this.unit = managed.managedBy(
+                () -> (EntityManager) Objects.requireNonNull(ReflectionUtils.invokeMethod(opener, manager)));
     }
 
     @Override
@@ -43,25 +32,8 @@ final class JpaMember extends Member {
     }
 
     @Override
-    void bind(Consumer<BoundResource> owner) {
-        JoinedSynchronization joined = JoinedSynchronization.current();
-        if (ScopedEntityManagers.current(unit) == null && (joined == null || !joined.sharesEntityManagers())) {
-            owner.accept(ScopedEntityManagers.bind(unit));
-        }
-    }
-
-    /** The method that has begun the transaction leaves its entities to the commit. */
-    @Override
-    void beginMethod(DefaultTransactionStatus status, TransactionDefinition definition) {
-        ScopedEntityManagers entities = ScopedEntityManagers.current(unit);
-        if (entities != null) {
-            entities.beginMethod(definition.isReadOnly());
-        }
-        connections.bindTenant(unit.factory(), MethodScope.ownerFor(status));
-        if (entities != null && !status.isNewTransaction()) {
-            MethodScope.of(status).beforeEnd(entities::writeChanges);
-            MethodScope.of(status).atEnd(entities::endMethod);
-        }
+    List<JtaUnit> units() {
+        return List.of(unit);
     }
 
     @Override

@@ -1,17 +1,18 @@
 package io.nemcon.spring.boot.transaction;
 
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.spring.boot.routing.RoutedDataSource;
-import java.sql.Connection;
+import io.nemcon.spring.boot.scope.BoundResource;
+import io.nemcon.spring.boot.scope.JtaUnit;
+import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.CannotCreateTransactionException;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /** The database of one of the application's transaction managers, and its persistence unit if it has one. Thread-safe. */
 class Member {
@@ -40,28 +41,29 @@ class Member {
         return key;
     }
 
-    /** Binds what keeps its entities from being written outside of its methods, unless that is bound already. */
-    void bind(Consumer<BoundResource> owner) {}
-
-    /** Called when its outermost method in a transaction begins. */
-    void beginMethod(DefaultTransactionStatus status, TransactionDefinition definition) {}
-
-    /** Lets a router choose its target by the key with which that method begins. */
-    final void route(MethodScope scope) {
-        RoutedDataSource.beneath(enlisted)
-                .map(RoutedDataSource::beginMethod)
-                .ifPresent(restore -> scope.atEnd(succeeded -> restore.run()));
+    /** Returns its persistence unit, if it has one. */
+    List<JtaUnit> units() {
+        return List.of();
     }
 
-    /** Begins the branch if it has not begun, and returns its isolation level; null if there is no data source. */
-    final @Nullable Integer connect() {
-        if (enlisted == null) {
-            return null;
-        }
-        try (Connection connection = enlisted.getConnection()) {
-            return connection.getTransactionIsolation();
-        } catch (SQLException e) {
-            throw new CannotCreateTransactionException("Could not open JDBC Connection for transaction", e);
+    final Optional<RoutedDataSource> router() {
+        return RoutedDataSource.beneath(enlisted);
+    }
+
+    /** Returns its database, or the targets of its router; none if its data source does not tell, as a sharded one. */
+    final Stream<ResourceName> resources() {
+        return router().map(RoutedDataSource::targets)
+                .orElseGet(() -> Stream.ofNullable(enlisted))
+                .flatMap(Member::resourceOf);
+    }
+
+    private static Stream<ResourceName> resourceOf(DataSource source) {
+        try {
+            return source.isWrapperFor(NemconDataSource.class)
+                    ? Stream.of(source.unwrap(NemconDataSource.class).name())
+                    : Stream.empty();
+        } catch (SQLException doesNotTell) {
+            return Stream.empty();
         }
     }
 

@@ -1,6 +1,9 @@
 package io.nemcon.spring.boot.transaction;
 
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.client.jta.TransactionControl;
+import io.nemcon.spring.boot.scope.BoundResource;
+import io.nemcon.spring.boot.scope.MethodCallbacks;
+import io.nemcon.spring.boot.scope.Scope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +26,25 @@ final class MethodScope {
     @Nullable
     TransactionStatus ownTransaction;
 
+    /** Null unless the method is an outermost one, or surrounds such methods. */
+    @Nullable
+    Scope scope;
+
+    /** Null unless it is an outermost method that ends before its transaction. */
+    @Nullable
+    MethodCallbacks callbacks;
+
+    /** Null unless it is such a method with the propagation NESTED. */
+    TransactionControl.@Nullable Point savepoint;
+
+    /** Whether it is such a method, and has to throw if the transaction is marked for rollback during it. */
+    boolean reportsRollback;
+
+    /** Spring takes an outermost NESTED method for a new transaction, although it only has a savepoint. */
+    static boolean hasBegunTransaction(DefaultTransactionStatus status) {
+        return status.isNewTransaction() && !status.isNested();
+    }
+
     static MethodScope of(DefaultTransactionStatus status) {
         return status.hasTransaction() ? of(status.getTransaction()) : new MethodScope();
     }
@@ -31,14 +53,12 @@ final class MethodScope {
         return ((NestableTransaction) transaction).scope();
     }
 
-    /** Returns what makes bound resources end with this method. Its synchronization ends those that it does not. */
+    /** Returns what makes bound resources end with this method. Without a transaction, its synchronization does. */
     static Consumer<BoundResource> ownerFor(DefaultTransactionStatus status) {
         return resource -> {
-            if (status.isNewTransaction()) {
+            if (status.hasTransaction()) {
                 resource.outlastCallbacks();
-            }
-            if (status.isNewTransaction() || !status.isNewSynchronization()) {
-                of(status).atEnd(succeeded -> resource.close());
+                of(status).undoAtEnd(resource::close);
             }
         };
     }
@@ -49,6 +69,16 @@ final class MethodScope {
 
     void atEnd(Consumer<Boolean> ending) {
         endings.push(ending);
+    }
+
+    void undoAtEnd(Runnable undo) {
+        atEnd(succeeded -> undo.run());
+    }
+
+    void abandonInnerMethods() {
+        if (scope != null) {
+            scope.abandonInner();
+        }
     }
 
     void writeChanges() {

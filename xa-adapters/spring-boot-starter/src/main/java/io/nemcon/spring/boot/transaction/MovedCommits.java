@@ -6,10 +6,10 @@ import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.spring.boot.joined.JoinedSynchronization;
+import io.nemcon.spring.boot.scope.Scope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Refuses a method that writes under a Java lock, if Nemcon has moved its commit behind the release of that lock. That
- * happens in the transaction of a listener, of a calling service, and of another transaction manager. Thread-safe.
+ * happens in the transaction of a listener or job, of a calling service, and of another transaction manager. Thread-safe.
  *
  * <p>Asking for a thread's locks pauses the JVM, so only the first call of a method in each of these places is looked
  * at. The locks around that call are compared with those that its thread still holds when it is done with the
@@ -48,29 +48,21 @@ final class MovedCommits {
         this.risks = risks;
     }
 
-    /**
-     * Called before a method that would commit by itself without Nemcon.
-     *
-     * @param flush writes the changes of entities, unless the end of each such method does that anyway
-     */
+    /** Called before a method that would commit by itself without Nemcon. */
     void watch(
             String place,
+            String method,
             TransactionDefinition definition,
             MethodScope scope,
-            TransactionControl transaction,
-            Runnable flush) {
-        Use use = new Use(place, Objects.requireNonNullElse(definition.getName(), "TransactionTemplate"));
+            TransactionControl transaction) {
+        Use use = new Use(place, method);
         if (definition.isReadOnly() || transaction.isRollingBack() || !mayBeLocked(use, transaction)) {
             return;
         }
-        flush.run();
         BooleanSupplier hasWritten = transaction.watchWrites();
         scope.atEnd(succeeded -> {
-            if (succeeded && !transaction.isRollingBack()) {
-                flush.run();
-                if (hasWritten.getAsBoolean()) {
-                    onWritten(use, transaction);
-                }
+            if (succeeded && !transaction.isRollingBack() && hasWritten.getAsBoolean()) {
+                onWritten(use, transaction);
             }
         });
     }
@@ -138,16 +130,16 @@ final class MovedCommits {
                 RISK,
                 use.method(),
                 use.method() + " writes under the Java lock " + locks.get(0) + ", but commits only after its release,"
-                        + " with the transaction of its listener or caller, so the lock's next holder would read old"
+                        + " with the transaction of its listener, job or caller, so the lock's next holder would read old"
                         + " data. If the method may commit by itself, give it the propagation REQUIRES_NEW");
         if (risk.status() != Risk.Status.REFUSED) {
             return null;
         }
         RiskRefusedException refusal = new RiskRefusedException(risk);
         transaction.setRollbackOnlyAfterRefusal(refusal);
-        ListenerScope listener = ListenerScope.current();
-        if (listener != null) {
-            listener.onRefusal.accept(refusal);
+        Scope around = Scope.current();
+        if (around != null) {
+            around.reportRefusal(refusal);
         }
         return refusal;
     }

@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.jta.TransactionControl;
-import io.nemcon.spring.boot.joined.BoundResource;
+import io.nemcon.spring.boot.scope.BoundResource;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.sql.SQLException;
@@ -46,6 +46,10 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
             throw new NestedTransactionNotSupportedException("this transaction uses JPA, whose entities a savepoint"
                     + " does not restore: use REQUIRES_NEW in place of NESTED");
         }
+        return setSavepoint();
+    }
+
+    TransactionControl.Point setSavepoint() {
         try {
             return control.get().setSavepoint();
         } catch (SQLException refused) {
@@ -70,10 +74,24 @@ final class NestableTransaction extends JtaTransactionObject implements Savepoin
     @Override
     public void releaseSavepoint(Object savepoint) {
         try {
-            control.get().release((TransactionControl.Point) savepoint);
+            if (!control.get().isRollingBack()) { // Its refusal would hide the exception of the method.
+                control.get().release((TransactionControl.Point) savepoint);
+            }
         } catch (SQLException failed) {
             throw new TransactionSystemException("Could not explicitly release JDBC savepoint", failed);
         }
+    }
+
+    /** Ends the savepoint of an outermost method, whose entities have ended with it. */
+    void endSavepoint(Object savepoint, boolean rollsBack) {
+        try {
+            if (rollsBack) {
+                control.get().rollbackTo((TransactionControl.Point) savepoint);
+            }
+        } catch (SQLException failed) {
+            throw new TransactionSystemException("Could not roll back to JDBC savepoint", failed);
+        }
+        releaseSavepoint(savepoint);
     }
 
     /** Goes by name, because the application may have no JPA. */

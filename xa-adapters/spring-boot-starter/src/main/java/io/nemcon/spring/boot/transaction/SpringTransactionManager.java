@@ -2,37 +2,47 @@ package io.nemcon.spring.boot.transaction;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.BranchSettings;
-import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.jta.TransactionControl;
-import io.nemcon.spring.boot.joined.JoinedSynchronization;
-import io.nemcon.spring.boot.joined.ParticipatingTransactionManager;
+import io.nemcon.spring.boot.jpa.PersistenceUnits;
 import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.risk.UnfinishedTransactions;
 import io.nemcon.spring.boot.routing.LazyProxies;
 import io.nemcon.spring.boot.routing.Routers;
+import io.nemcon.spring.boot.scope.BoundEntityManagers;
+import io.nemcon.spring.boot.scope.Jpa;
+import io.nemcon.spring.boot.scope.JtaUnit;
+import io.nemcon.spring.boot.scope.MethodCallbacks;
+import io.nemcon.spring.boot.scope.Scope;
+import io.nemcon.spring.boot.transaction.OutermostMethods.Coverage;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.UserTransaction;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.NestedTransactionNotSupportedException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionObject;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
 
 /**
  * Runs Spring's transactions as Nemcon's, and behaves like Spring's local transaction managers: it applies isolation
- * levels and the read-only mode, nests by savepoints, and translates the failures of a commit. Thread-safe.
+ * levels and the read-only mode, nests by savepoints, and translates the failures of a commit. A method that would begin a
+ * transaction without Nemcon is one of the {@link OutermostMethods}. Thread-safe.
  */
-public class SpringTransactionManager extends ParticipatingTransactionManager {
+public class SpringTransactionManager extends JtaTransactionManager {
 
     private static final long serialVersionUID = 1L;
 
@@ -41,30 +51,94 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     private final transient Routers routers;
     private final transient SharedConnections connections;
     private final transient @Nullable UnfinishedTransactions unfinished;
-    private final transient MovedCommits movedCommits;
+    private final transient ListableBeanFactory beans;
+    private final transient OutermostMethods outermost;
+    private final transient List<JtaUnit> units;
     private final transient LazyProxies lazyProxies = new LazyProxies();
+
+    /** Whether its transactions are those of listeners or jobs, which are no methods themselves. */
+    private boolean surrounds;
+
+    /** Whether the application has switched {@code globalRollbackOnParticipationFailure} off. */
+    private boolean toleratesInnerFailures;
+
+    /** Whether the application has switched {@code nestedTransactionAllowed} off. */
+    private boolean refusesNesting;
 
     /** @param beans has the application's exception translators and routing data sources */
     public SpringTransactionManager(Nemcon nemcon, ListableBeanFactory beans) {
-        super(nemcon);
+        super(nemcon.userTransaction(), nemcon.transactionManager());
+        setTransactionSynchronizationRegistry(nemcon.synchronizationRegistry());
+        this.beans = beans;
         this.nemcon = nemcon;
         this.failures = new CommitFailures(beans);
         this.routers = beans.getBeanProvider(Routers.class).getIfAvailable(Routers::new);
         this.connections = beans.getBeanProvider(SharedConnections.class).getIfAvailable(SharedConnections::new);
         this.unfinished = beans.getBeanProvider(UnfinishedTransactions.class).getIfAvailable();
-        this.movedCommits = new MovedCommits(RiskRegistry.of(nemcon.risks()));
+        this.outermost = new OutermostMethods(nemcon, connections);
+        this.units = Jpa.IS_PRESENT ? PersistenceUnits.jtaUnitsOf(beans) : List.of();
         setAllowCustomIsolationLevels(true);
     }
+
+    /** Returns a manager like this one for transactions that begin around the application's methods, as a listener's do. */
+    public SpringTransactionManager surrounding() {
+        SpringTransactionManager copy = new SpringTransactionManager(nemcon, beans);
+        ManagerAdapter.copySettings(this, copy);
+        copy.surrounds = true;
+        return copy;
+    }
+
+    /** Like {@link #surrounding()}. Returns the manager itself if it is none of Nemcon's. */
+    public static PlatformTransactionManager surrounding(PlatformTransactionManager manager) {
+        Object own = manager instanceof ManagerAdapter adapter ? adapter.manager() : manager;
+        return own instanceof SpringTransactionManager nemcons ? nemcons.surrounding() : manager;
+    }
+
+    /** Takes over the settings for inner methods, because Spring takes some outermost methods for inner ones. */
+    @Override
+    public void afterPropertiesSet() {
+        super.afterPropertiesSet();
+        toleratesInnerFailures |= !isGlobalRollbackOnParticipationFailure();
+        refusesNesting |= !isNestedTransactionAllowed();
+        setGlobalRollbackOnParticipationFailure(true);
+        setNestedTransactionAllowed(true);
+    }
+
+    // ---- the beginning of a method
 
     @Override
     protected JtaTransactionObject doGetJtaTransaction(UserTransaction userTransaction) {
         return new NestableTransaction(userTransaction, this::control);
     }
 
+    /** An entity manager that was opened outside of any method must not become that of the method which begins. */
+    @Override
+    protected Object doGetTransaction() {
+        if (Jpa.IS_PRESENT && Scope.isOutsideOfMethods()) {
+            BoundEntityManagers.reset();
+        }
+        return super.doGetTransaction();
+    }
+
+    /** Spring does not report a method that only gets a savepoint, so that of an outermost one is set by {@link #doBegin}. */
     @Override
     protected boolean useSavepointForNestedTransaction() {
-        requireMethodAroundSavepoint();
-        return true;
+        boolean isInner = !isOutermost(TransactionDefinition.PROPAGATION_NESTED);
+        if (isInner && refusesNesting) {
+            throw new NestedTransactionNotSupportedException(
+                    "this transaction manager allows no NESTED method in a transaction: set its nestedTransactionAllowed");
+        }
+        return isInner;
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {
+        if (!isExistingTransaction(transaction)) {
+            super.doBegin(transaction, definition);
+            routers.begin();
+        } else if (!control().isRollingBack()) {
+            MethodScope.of(transaction).savepoint = ((NestableTransaction) transaction).setSavepoint();
+        }
     }
 
     @Override
@@ -81,92 +155,147 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         if (unfinished != null && status.isNewTransaction()) {
             unfinished.onBegin(status.getTransaction(), () -> rollback(status));
         }
+        if (!surrounds) {
+            methodBegins(status, definition);
+        } else if (MethodScope.hasBegunTransaction(status)) {
+            outermost.surround(requireCurrent(), status, ObjectUtils.identityToString(definition));
+        }
+    }
+
+    void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
         if (!status.hasTransaction() || !nemcon.enlister().inTransaction()) {
             return;
         }
-        if (isOutermost(status)) {
-            routers.begin(status.isNewTransaction());
-            bindTenantOfPrimaryUnit(status);
+        if (isOutermost(definition.getPropagationBehavior())) {
+            beginOutermost(status, definition, everything(), Collections.singletonList(null));
         } else {
-            routers.participate();
-        }
-        if (!status.isNewTransaction()) {
-            watchIfOutermost(status, definition);
+            participate();
         }
     }
 
-    /** Without Nemcon, the outermost method of a listener or of a served call would commit by itself. */
-    private void watchIfOutermost(DefaultTransactionStatus status, TransactionDefinition definition) {
-        JoinedSynchronization joined = JoinedSynchronization.current();
-        ListenerScope listener = ListenerScope.current();
-        MethodScope scope = MethodScope.of(status);
-        if (joined != null && joined.isOutermost(status)) {
-            watchMovedCommit("a call", status, definition);
-        } else if (listener != null && listener.isOutsideMethods()) {
-            movedCommits.watch(listener.listener, definition, scope, control(), status::flush);
-            listener.enter(scope);
-        }
+    /** Whether a method that begins now in the thread's transaction would be outermost without Nemcon. */
+    boolean isOutermost(int propagation) {
+        Scope around = Scope.current();
+        return around == null
+                || around.kind() == Scope.Kind.SURROUNDING
+                || (around.kind() == Scope.Kind.SUPPORTS && propagation != TransactionDefinition.PROPAGATION_SUPPORTS);
     }
 
-    /** Called before a method that would commit by itself without Nemcon, and that writes its entities at its end. */
-    final void watchMovedCommit(String place, DefaultTransactionStatus status, TransactionDefinition definition) {
-        movedCommits.watch(place, definition, MethodScope.of(status), control(), () -> {});
+    final Coverage everything() {
+        return new Coverage(resource -> true, routers.all(), units);
     }
 
-    private static boolean isOutermost(DefaultTransactionStatus status) {
-        JoinedSynchronization joined = JoinedSynchronization.current();
-        return status.isNewSynchronization() || (joined != null && joined.isOutermost(status));
+    /** Whether Spring's JpaTransactionManager would be in this one's place without Nemcon. */
+    boolean hasJpa() {
+        return !surrounds && !units.isEmpty();
     }
 
+    /** @param tenantUnits the factories whose tenant's connection JDBC code shares; null stands for the primary one */
+    final void beginOutermost(
+            DefaultTransactionStatus status,
+            TransactionDefinition definition,
+            Coverage covered,
+            List<@Nullable Object> tenantUnits) {
+        outermost.begin(
+                requireCurrent(),
+                status,
+                definition,
+                determineTimeout(definition),
+                covered,
+                later -> registerAfterCompletionWithExistingTransaction(status.getTransaction(), List.of(later)));
+        tenantUnits.forEach(unit -> connections.bindTenant(unit, MethodScope.ownerFor(status)));
+    }
+
+    final void participate() {
+        routers.participate();
+    }
+
+    // ---- the end of a method
+
+    /**
+     * The commit is tried where Nemcon has marked the transaction, because its exception gives the reason. Spring's
+     * JpaTransactionManager tries it too, and so runs the callbacks before the commit.
+     */
     @Override
-    protected void methodBegins(DefaultTransactionStatus status, TransactionDefinition definition) {
-        if (status.hasTransaction() && isOutermost(status)) {
-            connections.bindStandIns(MethodScope.ownerFor(status));
+    protected boolean shouldCommitOnGlobalRollbackOnly() {
+        if (current() == null || hasJpa() || !control().isMarkedByApplication()) {
+            return true;
         }
-    }
-
-    /** Without Nemcon this manager would be that of the primary persistence unit. */
-    void bindTenantOfPrimaryUnit(DefaultTransactionStatus status) {
-        connections.bindTenant(null, MethodScope.ownerFor(status));
+        Scope scope = Scope.current();
+        return scope != null && scope.kind() == Scope.Kind.METHOD && scope.commitsLater();
     }
 
     /** Spring does not roll back after every kind of exception, so a method that fails here is ended here. */
     @Override
     protected void prepareForCommit(DefaultTransactionStatus status) {
-        if (status.isNewTransaction() || !status.hasTransaction()) {
-            super.prepareForCommit(status);
-            if (status.isNewTransaction() && status.isReadOnly()) {
+        MethodScope method = MethodScope.of(status);
+        method.abandonInnerMethods();
+        if (Jpa.IS_PRESENT && method.scope != null && !status.isReadOnly() && !status.isGlobalRollbackOnly()) {
+            BoundEntityManagers.requireNoLostChanges();
+        }
+        if (status.hasSavepoint() && status.isGlobalRollbackOnly() && control().isMarkedByApplication()) {
+            UnexpectedRollbackException rolledBack = rolledBack();
+            status.rollbackToHeldSavepoint();
+            throw rolledBack;
+        }
+        if (MethodScope.hasBegunTransaction(status)) {
+            if (status.isReadOnly()) {
                 lazyProxies.warnOfUnusedReadOnlySource();
             }
-            return;
-        }
-        MethodScope scope = MethodScope.of(status);
-        try {
-            if (!status.isGlobalRollbackOnly()) {
-                scope.writeChanges();
+        } else if (status.hasTransaction()) {
+            try {
+                endBeforeTransaction(status, method);
+            } catch (TransactionException failed) {
+                fail(status);
+                throw failed;
             }
-            super.prepareForCommit(status);
-        } catch (TransactionException failed) {
-            doSetRollbackOnly(status);
-            throw failed;
         }
-        scope.end(true);
+    }
+
+    private void endBeforeTransaction(DefaultTransactionStatus status, MethodScope method) {
+        MethodCallbacks callbacks = method.callbacks;
+        boolean triesCommit = !status.isGlobalRollbackOnly() || (method.reportsRollback && hasJpa());
+        if (callbacks != null && triesCommit) {
+            callbacks.beforeCommit();
+        }
+        if (!status.isGlobalRollbackOnly()) {
+            method.writeChanges();
+        } else if (method.reportsRollback) {
+            throw rolledBack();
+        }
+        method.end(!status.isGlobalRollbackOnly());
+    }
+
+    private UnexpectedRollbackException rolledBack() {
+        return new UnexpectedRollbackException(
+                current() + " can only roll back: " + control().rollbackReason());
+    }
+
+    private void fail(DefaultTransactionStatus status) {
+        if (status.isNewTransaction()) {
+            doRollback(status);
+        } else {
+            doSetRollbackOnly(status);
+        }
     }
 
     /** A method that fails inside a nested transaction spoils only that one. */
     @Override
     protected void doSetRollbackOnly(DefaultTransactionStatus status) {
+        MethodScope method = MethodScope.of(status);
         try {
-            markRollbackOnly(status);
-        } finally {
-            if (!status.isNewTransaction()) {
-                MethodScope.of(status).end(false);
+            method.abandonInnerMethods();
+            if (!toleratesInnerFailures || method.scope != null || status.isLocalRollbackOnly()) {
+                markRollbackOnly(status);
             }
+        } finally {
+            method.end(false);
         }
     }
 
     private void markRollbackOnly(DefaultTransactionStatus status) {
-        if (nemcon.synchronizationRegistry().getTransactionStatus() != Status.STATUS_ACTIVE) {
+        int state = nemcon.synchronizationRegistry().getTransactionStatus();
+        if (state != Status.STATUS_ACTIVE && state != Status.STATUS_MARKED_ROLLBACK) {
             super.doSetRollbackOnly(status);
         } else if (control().isJoined()) {
             String method = StringUtils.hasText(status.getTransactionName()) ? " " + status.getTransactionName() : "";
@@ -176,24 +305,18 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
         } else {
             control().setRollbackOnlyUntilSavepoint();
         }
-        endOutermostMethod(status, false);
-    }
-
-    @Override
-    protected void outermostMethodEnded() {
-        routers.forgetKeys();
-    }
-
-    /** The commit is tried where Nemcon has marked the transaction, because its exception gives the reason. */
-    @Override
-    protected boolean shouldCommitOnGlobalRollbackOnly() {
-        Transaction current = current();
-        return current == null || !TransactionControl.of(current).isMarkedByApplication();
     }
 
     @Override
     protected void doCommit(DefaultTransactionStatus status) {
+        if (status.isNested()) {
+            endSavepoint(status, false);
+            return;
+        }
         Transaction committed = current();
+        if (!status.isGlobalRollbackOnly()) {
+            MethodScope.of(status).writeChanges();
+        }
         routers.beforeCompletion(status.getTransaction());
         try {
             super.doCommit(status);
@@ -210,8 +333,21 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
 
     @Override
     protected void doRollback(DefaultTransactionStatus status) {
+        if (status.isNested()) {
+            doSetRollbackOnly(status);
+            endSavepoint(status, true);
+            return;
+        }
+        MethodScope.of(status).abandonInnerMethods();
         routers.beforeCompletion(status.getTransaction());
         super.doRollback(status);
+    }
+
+    private static void endSavepoint(DefaultTransactionStatus status, boolean rollsBack) {
+        Object savepoint = MethodScope.of(status).savepoint;
+        if (savepoint != null && status.getTransaction() instanceof NestableTransaction transaction) {
+            transaction.endSavepoint(savepoint, rollsBack);
+        }
     }
 
     @Override
@@ -230,18 +366,8 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     // ---- overridden only so that the adapters may call them
 
     @Override
-    protected Object doGetTransaction() {
-        return super.doGetTransaction();
-    }
-
-    @Override
     protected boolean isExistingTransaction(Object transaction) {
         return super.isExistingTransaction(transaction);
-    }
-
-    @Override
-    protected void doBegin(Object transaction, TransactionDefinition definition) {
-        super.doBegin(transaction, definition);
     }
 
     @Override
@@ -263,11 +389,15 @@ public class SpringTransactionManager extends ParticipatingTransactionManager {
     // ---- the transaction of this thread
 
     final TransactionControl control() {
+        return TransactionControl.of(requireCurrent());
+    }
+
+    private Transaction requireCurrent() {
         Transaction current = current();
         if (current == null) {
             throw new IllegalTransactionStateException("this thread has no transaction");
         }
-        return TransactionControl.of(current);
+        return current;
     }
 
     final @Nullable Transaction current() {

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.locking;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
@@ -152,6 +154,13 @@ class LocksAutoConfigurationTest {
             assertThatThrownBy(() -> context.getBean(LockProvider.class)).hasMessageContaining("Set nemcon.group");
             assertThatThrownBy(() -> context.getBean(LockRegistry.class)).hasMessageContaining("Set nemcon.group");
         });
+    }
+
+    @Test
+    void aGroupThatIsWrittenAsAListCounts() {
+        MockEnvironment environment = new MockEnvironment().withProperty("nemcon.group[0]", "127.0.0.1:7650");
+
+        assertThatNoException().isThrownBy(() -> GroupRequirement.check(environment, "A job"));
     }
 
     @Test

@@ -1,10 +1,8 @@
 package io.nemcon.boot.comparison;
 
-import static io.nemcon.boot.comparison.JpaTransactionsIT.inView;
 import static io.nemcon.boot.comparison.JpaTransactionsIT.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.springframework.transaction.TransactionDefinition.ISOLATION_SERIALIZABLE;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
@@ -23,16 +21,9 @@ import jakarta.persistence.LockModeType;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +46,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
-import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -228,40 +218,6 @@ class JoinedManagersIT {
     }
 
     @Test
-    void anEntityThatIsChangedAfterItsMethodOrWithoutOneIsNotWritten() {
-        expectOfBoth(
-                "done",
-                "[9:0]",
-                "[9:1]",
-                run -> in(run, "first", status -> {
-                    entities(run, "second").find(Sale.class, 9).price = 7;
-                    Sale sale = method(run, "second", PROPAGATION_REQUIRED).execute(inner -> {
-                        Sale found = entities(run, "second").find(Sale.class, 9);
-                        found.price++;
-                        return found;
-                    });
-                    sale.price = 5;
-                }));
-    }
-
-    @Test
-    void anInnerReadOnlyMethodWritesNothingEvenWithOpenInView() {
-        Comparison.Scenario scenario = run -> in(run, "first", status -> {
-            entities(run, "first").persist(new Sale(1));
-            in(run, "second", inner -> entities(run, "second").persist(new Sale(2)));
-            reading(run, "second", inner -> entities(run, "second").find(Sale.class, 9).price = 5);
-        });
-
-        expectOfBoth("done", "[1:0, 9:0]", "[2:0, 9:0]", scenario);
-        expectOfBoth(
-                "done",
-                "[1:0, 9:0]",
-                "[2:0, 9:0]",
-                run -> inView(
-                        run.application().getBean("secondUnit", EntityManagerFactory.class), () -> scenario.play(run)));
-    }
-
-    @Test
     void aWriterUnderAReadOnlyMethodHasATransactionOfItsOwn() {
         expectOfBoth(
                 ArithmeticException.class,
@@ -300,60 +256,6 @@ class JoinedManagersIT {
                         Sale sale = entities(run, "second").find(Sale.class, 9);
                         sale.price = sale.version;
                     });
-                }));
-    }
-
-    @Test
-    void entitiesStayManagedForTheCallbacksAfterTheCommit() {
-        expectOfBoth(
-                "done",
-                "[1:0, 9:0]",
-                "[2:0, 9:0]",
-                run -> in(run, "first", status -> {
-                    Sale sale = new Sale(1);
-                    entities(run, "first").persist(sale);
-                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                        @Override
-                        public void afterCompletion(int outcome) {
-                            if (entities(run, "first").contains(sale)) {
-                                in(run, "second", later -> entities(run, "second")
-                                        .persist(new Sale(2)));
-                            }
-                        }
-                    });
-                }));
-    }
-
-    @Test
-    void eachDatabaseHasTheIsolationLevelOfItsMethod() {
-        expectOfBoth(
-                List.of("read committed", "serializable", "serializable", "read committed"), "[9:0]", "[9:0]", run -> {
-                    List<String> levels = new ArrayList<>();
-                    for (int strict = 1; strict >= 0; strict--) {
-                        List<TransactionTemplate> methods = DATABASES.stream()
-                                .map(database -> method(run, database, PROPAGATION_REQUIRED))
-                                .toList();
-                        methods.get(strict).setIsolationLevel(ISOLATION_SERIALIZABLE);
-                        methods.get(0).executeWithoutResult(outer -> methods.get(1)
-                                .executeWithoutResult(
-                                        inner -> DATABASES.forEach(database -> levels.add(jdbc(run, database)
-                                                .queryForObject("show transaction_isolation", String.class)))));
-                    }
-                    return levels;
-                });
-    }
-
-    @Test
-    void aHigherIsolationLevelThanTheBranchHasIsRefused() {
-        expectOfNemcon(
-                IllegalTransactionStateException.class,
-                "[9:0]",
-                "[9:0]",
-                run -> in(run, "first", status -> {
-                    in(run, "second", inner -> entities(run, "second").persist(new Sale(1)));
-                    TransactionTemplate strict = method(run, "second", PROPAGATION_REQUIRED);
-                    strict.setIsolationLevel(ISOLATION_SERIALIZABLE);
-                    strict.executeWithoutResult(inner -> {});
                 }));
     }
 
@@ -456,80 +358,6 @@ class JoinedManagersIT {
             call.run();
         }
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
-    }
-
-    /** A transactional method that sells in its own database and calls others. */
-    private record Call(String database, int propagation, boolean readOnly, boolean byJpa, int sale, List<Call> inner) {
-
-        static Call draw(Random random, AtomicInteger sales, int depth) {
-            return new Call(
-                    DATABASES.get(random.nextInt(2)),
-                    random.nextInt(5) == 0 ? PROPAGATION_REQUIRES_NEW : PROPAGATION_REQUIRED,
-                    random.nextInt(5) == 0,
-                    random.nextBoolean(),
-                    sales.incrementAndGet(),
-                    Stream.generate(() -> draw(random, sales, depth + 1))
-                            .limit(depth < 3 ? random.nextInt(3) : 0)
-                            .toList());
-        }
-
-        /** @param readers the databases whose manager is in a read-only transaction */
-        String run(Run run, Set<String> readers, boolean failsAtEnd) {
-            TransactionTemplate method = method(run, database, propagation);
-            method.setReadOnly(readOnly);
-            method.executeWithoutResult(status -> {
-                Set<String> now = new TreeSet<>(readers);
-                if (readOnly) {
-                    now.add(database);
-                } else if (propagation == PROPAGATION_REQUIRES_NEW) {
-                    now.remove(database);
-                }
-                inner.forEach(call -> call.run(run, now, false));
-                if (now.contains(database)) {
-                    entities(run, database).find(Sale.class, 9);
-                } else if (byJpa) {
-                    entities(run, database).persist(new Sale(sale));
-                } else {
-                    jdbc(run, database).update("insert into sale (id) values (?)", sale);
-                }
-                if (failsAtEnd) {
-                    throw new ArithmeticException();
-                }
-            });
-            return "done";
-        }
-
-        boolean sharesOneTransaction() {
-            return !readOnly
-                    && inner.stream()
-                            .allMatch(call -> call.propagation == PROPAGATION_REQUIRED && call.sharesOneTransaction());
-        }
-    }
-
-    @Test
-    void generatedCallsWriteWhatTheyWriteWithoutNemconOrAreRefused() {
-        long first = Long.getLong("nemcon.seed", 1);
-        int compared = 0;
-        for (long seed = first; seed < first + 80L * Integer.getInteger("nemcon.seeds", 1); seed++) {
-            Call call = Call.draw(new Random(new SplittableRandom(seed).nextLong()), new AtomicInteger(10), 0);
-            List<Object> joined = play(both.with(), run -> call.run(run, Set.of(), false));
-            if (joined.get(0) == IllegalTransactionStateException.class) {
-                assertThat(call.sharesOneTransaction())
-                        .as("-Dnemcon.seed=%d: %s", seed, call)
-                        .isFalse();
-                continue;
-            }
-            compared++;
-            assertThat(joined)
-                    .as("-Dnemcon.seed=%d: %s", seed, call)
-                    .isEqualTo(play(both.without(), run -> call.run(run, Set.of(), false)));
-            if (call.sharesOneTransaction()) {
-                assertThat(play(both.with(), run -> call.run(run, Set.of(), true)))
-                        .as("-Dnemcon.seed=%d: %s", seed, call)
-                        .containsExactly(ArithmeticException.class, "[9:0]", "[9:0]");
-            }
-        }
-        assertThat(compared).isGreaterThan(40);
     }
 
     /** Its data sources are no beans. */

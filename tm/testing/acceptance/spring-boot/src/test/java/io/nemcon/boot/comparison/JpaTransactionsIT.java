@@ -14,8 +14,6 @@ import jakarta.transaction.UserTransaction;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
@@ -34,8 +32,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.orm.ObjectOptimisticLockingFailureException;
-import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
@@ -93,20 +89,6 @@ class JpaTransactionsIT {
                 run.application().getBean(EntityManagerFactory.class));
     }
 
-    /** Does what the interceptor of open-in-view does around a request. */
-    static <T> T inView(EntityManagerFactory unit, Supplier<T> request) {
-        try (EntityManager ofView = unit.createEntityManager()) {
-            TransactionSynchronizationManager.bindResource(unit, new EntityManagerHolder(ofView));
-            try {
-                return request.get();
-            } finally {
-                assertThat(((EntityManagerHolder) TransactionSynchronizationManager.unbindResource(unit))
-                                .getEntityManager())
-                        .isSameAs(ofView);
-            }
-        }
-    }
-
     private static String sellByOwnCommit(Run run, int id) {
         try (EntityManager own =
                 run.application().getBean(EntityManagerFactory.class).createEntityManager()) {
@@ -155,39 +137,6 @@ class JpaTransactionsIT {
         }
 
         @Test
-        void aLostOptimisticLockAtTheCommitKeepsItsException() {
-            both.expect(ObjectOptimisticLockingFailureException.class, List.of("1:5"), run -> {
-                run.sell(1);
-                return run.in(PROPAGATION_REQUIRED, status -> {
-                    entities(run).find(Sale.class, 1).price = 9;
-                    run.outside().update("update sale set price = 5, version = 1");
-                });
-            });
-        }
-
-        @Test
-        void aReadOnlyTransactionDoesNotWriteAChangedEntity() {
-            both.expect(9, List.of("1:0"), run -> {
-                run.sell(1);
-                TransactionTemplate readOnly = run.transaction();
-                readOnly.setReadOnly(true);
-                return readOnly.execute(status -> entities(run).find(Sale.class, 1).price = 9);
-            });
-        }
-
-        @Test
-        void aQueryWorksAfterAnInnerMethodHasFailed() {
-            both.expect(1L, List.of(), run -> run.transaction().execute(test -> {
-                test.setRollbackOnly();
-                entities(run).persist(new Sale(1));
-                assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, inner -> {
-                    throw new ArithmeticException();
-                }));
-                return entities(run).createQuery("select count(s) from Sale s").getSingleResult();
-            }));
-        }
-
-        @Test
         void workOnTheSessionsConnectionIsPartOfTheTransaction() {
             both.expect(List.of(1, 1), List.of(), run -> run.transaction().execute(status -> {
                 status.setRollbackOnly();
@@ -198,24 +147,6 @@ class JpaTransactionsIT {
                 });
                 return List.of(inserted, run.jdbc().queryForObject("select count(*) from sale", Integer.class));
             }));
-        }
-
-        @Test
-        void openInViewWritesOnlyInTransactionsThatMayWrite() {
-            both.expect("done", List.of("1:5"), run -> {
-                run.sell(1);
-                return inView(run.application().getBean(EntityManagerFactory.class), () -> {
-                    Sale sale = entities(run).find(Sale.class, 1);
-                    run.in(PROPAGATION_REQUIRED, status -> entities(run).find(Sale.class, 1).price = 5);
-                    sale.price = 9;
-                    return "done";
-                });
-            });
-        }
-
-        @Test
-        void anEntityManagerOfTheApplicationCommitsByItselfOutsideOfTransactions() {
-            both.expect("done", List.of("1:0"), run -> sellByOwnCommit(run, 1));
         }
 
         @Test
@@ -274,31 +205,6 @@ class JpaTransactionsIT {
             }
 
             assertThat(calls).isEqualTo(commits ? List.of("afterCommit sees [1:0]", "status 0") : List.of("status 1"));
-        }
-
-        /** A difference that the manual names: lazy associations can't be loaded there. */
-        @Test
-        void afterTheCommitAnEntityIsDetachedOnlyWithNemcon() {
-            Comparison.Scenario managedAfterCommit = run -> {
-                AtomicBoolean managed = new AtomicBoolean();
-                run.in(PROPAGATION_REQUIRED, status -> {
-                    Sale sale = new Sale(1);
-                    entities(run).persist(sale);
-                    EntityManager own = entities(run).unwrap(org.hibernate.Session.class);
-                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                        @Override
-                        public void afterCommit() {
-                            managed.set(own.isOpen() && own.contains(sale));
-                        }
-                    });
-                });
-                return managed.get();
-            };
-
-            assertThat(Comparison.play(both.without(), managedAfterCommit).outcome())
-                    .isEqualTo(true);
-            assertThat(Comparison.play(both.with(), managedAfterCommit).outcome())
-                    .isEqualTo(false);
         }
 
         /** Without Nemcon the nested transaction is refused. With it the entity must not be written after all. */

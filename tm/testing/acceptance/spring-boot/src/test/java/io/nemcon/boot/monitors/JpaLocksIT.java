@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.spring.boot.transaction.ListenerScope;
+import io.nemcon.spring.boot.transaction.SpringTransactionManager;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfigurat
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -69,10 +68,8 @@ class JpaLocksIT {
                     "spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID());
 
     private static void inListener(ApplicationContext context, Runnable listener) {
-        new TransactionTemplate(context.getBean(PlatformTransactionManager.class)).executeWithoutResult(status -> {
-            ListenerScope.open("orders", refusal -> {});
-            listener.run();
-        });
+        new TransactionTemplate(context.getBean(SpringTransactionManager.class).surrounding())
+                .executeWithoutResult(status -> listener.run());
     }
 
     private synchronized void underALock(Runnable work) {

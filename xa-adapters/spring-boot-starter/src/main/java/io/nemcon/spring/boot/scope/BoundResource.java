@@ -1,4 +1,4 @@
-package io.nemcon.spring.boot.joined;
+package io.nemcon.spring.boot.scope;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -19,12 +19,14 @@ public class BoundResource implements TransactionSynchronization, AutoCloseable 
         this.key = key;
     }
 
-    /** Binds the value. Synchronization has to be active. */
+    /** Binds the value. */
     public final BoundResource bind(Object bound) {
         value = bound;
         setAside = TransactionSynchronizationManager.unbindResourceIfPossible(key);
         TransactionSynchronizationManager.bindResource(key, bound);
-        TransactionSynchronizationManager.registerSynchronization(this);
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionSynchronizationManager.registerSynchronization(this);
+        }
         return this;
     }
 

@@ -1,4 +1,4 @@
-package io.nemcon.spring.boot.joined;
+package io.nemcon.spring.boot.scope;
 
 import io.nemcon.client.Nemcon;
 import jakarta.persistence.EntityManager;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * thread that waits for it, so it would miss their unflushed changes, and they would miss its writes. Loaded only in
  * applications with JPA. Thread-safe.
  */
-final class PersistenceContexts {
+public final class PersistenceContexts {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistenceContexts.class);
 
@@ -40,11 +40,23 @@ final class PersistenceContexts {
         }
     }
 
+    /** Forgets one whose method has ended. */
+    static void remove(Nemcon nemcon, EntityManager manager) {
+        try {
+            if (nemcon.synchronizationRegistry().getResource(PersistenceContexts.class)
+                    instanceof PersistenceContexts contexts) {
+                contexts.managers.remove(manager);
+            }
+        } catch (IllegalStateException ended) {
+            LOG.debug("the transaction has ended, so nobody can call back into it", ended);
+        }
+    }
+
     /** Whether one of those of the calling thread's transaction manages an entity. */
-    static boolean mayHaveEntities(Nemcon nemcon) {
+    public static boolean mayHaveEntities(Nemcon nemcon) {
         return nemcon.synchronizationRegistry().getResource(PersistenceContexts.class)
                         instanceof PersistenceContexts contexts
                 && contexts.managers.stream()
-                        .anyMatch(manager -> manager.isOpen() && BoundEntityManagers.mayHaveEntities(manager));
+                        .anyMatch(manager -> manager.isOpen() && Providers.mayHaveEntities(manager));
     }
 }

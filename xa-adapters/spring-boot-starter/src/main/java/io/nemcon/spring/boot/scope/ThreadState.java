@@ -1,4 +1,4 @@
-package io.nemcon.spring.boot.joined;
+package io.nemcon.spring.boot.scope;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *
  * @param synchronizations null if synchronization was not active
  */
-record ThreadState(
+public record ThreadState(
         Map<Object, Object> resources,
         @Nullable List<TransactionSynchronization> synchronizations,
         boolean active,
@@ -22,10 +22,10 @@ record ThreadState(
         @Nullable Integer isolation) {
 
     /** The state with which a transaction begins. */
-    static final ThreadState BEGUN = new ThreadState(Map.of(), List.of(), true, false, null, null);
+    public static final ThreadState BEGUN = new ThreadState(Map.of(), List.of(), true, false, null, null);
 
     /** Takes the state off the calling thread, except for the resources with these keys. */
-    static ThreadState take(Set<Object> keptKeys) {
+    public static ThreadState take(Set<Object> keptKeys) {
         Map<Object, Object> resources = new HashMap<>(TransactionSynchronizationManager.getResourceMap());
         resources.keySet().removeAll(keptKeys);
         resources.keySet().forEach(TransactionSynchronizationManager::unbindResourceIfPossible);
@@ -42,8 +42,12 @@ record ThreadState(
         return state;
     }
 
+    ThreadState withSynchronizations(List<TransactionSynchronization> others) {
+        return new ThreadState(resources, others, active, readOnly, name, isolation);
+    }
+
     /** Puts the state on the calling thread, which must have no active synchronization. */
-    void restore() {
+    public void restore() {
         resources.forEach((key, resource) -> {
             if (!TransactionSynchronizationManager.hasResource(key)) {
                 TransactionSynchronizationManager.bindResource(key, resource);

@@ -1,11 +1,11 @@
-package io.nemcon.spring.boot.joined;
+package io.nemcon.spring.boot.scope;
 
 import org.springframework.util.ClassUtils;
 
 /** Says whether the classes that need JPA may be loaded. */
-final class Jpa {
+public final class Jpa {
 
-    static final boolean IS_PRESENT = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
+    public static final boolean IS_PRESENT = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
             && isPresent("jakarta.persistence.EntityManager");
 
     static final boolean HAS_HIBERNATE = isPresent("org.hibernate.Session");
