@@ -467,6 +467,8 @@
         <module>tm/testing/acceptance/spring-boot</module>
         <module>tm/testing/acceptance/spring-boot-4</module>
         <module>tm/testing/acceptance/spring-boot-oldest</module>
+        <module>tm/testing/acceptance/spring-programs</module>
+        <module>tm/testing/acceptance/spring-programs-boot-4</module>
         <module>tm/testing/acceptance/discovery</module>
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>

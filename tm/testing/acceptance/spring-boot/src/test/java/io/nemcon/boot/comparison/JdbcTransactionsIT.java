@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -69,27 +68,6 @@ class JdbcTransactionsIT {
         run.in(propagation, inner -> {
             run.sell(sale);
             throw new ArithmeticException();
-        });
-    }
-
-    @Test
-    void anIsolationLevelHoldsForItsTransactionAlone() {
-        both.expect(List.of("serializable", "read committed"), List.of(), run -> {
-            TransactionTemplate serializable = run.transaction();
-            serializable.setIsolationLevel(ISOLATION_SERIALIZABLE);
-            return List.of(serializable, run.transaction()).stream()
-                    .map(one -> one.execute(
-                            status -> run.jdbc().queryForObject("show transaction_isolation", String.class)))
-                    .toList();
-        });
-    }
-
-    @Test
-    void aReadOnlyTransactionCannotWrite() {
-        both.expect(UncategorizedSQLException.class, List.of(), run -> {
-            TransactionTemplate readOnly = run.transaction();
-            readOnly.setReadOnly(true);
-            return readOnly.execute(status -> run.jdbc().update("insert into sale (id) values (1)"));
         });
     }
 
