@@ -21,7 +21,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** In a WAR, the libraries and the driver have a class loader of their own, which DriverManager has not searched. */
-class WebArchiveTest {
+class WebArchiveIT {
     private static final String URL = "jdbc:h2:mem:archive";
 
     /** Runs in the class loader of the archive. */

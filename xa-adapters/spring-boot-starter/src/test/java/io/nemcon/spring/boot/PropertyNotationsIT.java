@@ -45,7 +45,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
 /** Writes every property of the starter in each of Spring Boot's notations. */
-class PropertyNotationsTest {
+class PropertyNotationsIT {
     private static final String DATABASE = "nemcon.datasource.orders";
     private static final List<String> LIST = List.of("tm1:7650", "tm2:7650");
     private static final Pattern METADATA_ENTRY = Pattern.compile(
