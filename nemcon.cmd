@@ -1,5 +1,5 @@
 @echo off
-rem Runs the nemcon command line from this checkout on Windows, in any folder. Needs only a JDK 17 or newer and Maven.
+rem Runs the nemcon command line from this checkout on Windows, in any folder. Needs only a JDK 25 or newer and Maven.
 rem Builds first on first use, and whenever a source file is newer than the last build (into target, without tests).
 rem   JAVA_HOME         the JDK to use (default: the java on the PATH)
 rem   NEMCON_JAVA_OPTS  further JVM options; they override those set here
@@ -17,7 +17,7 @@ if "%~1"=="bench" goto needs_unix
 if "%~1"=="simulate" goto needs_unix
 
 set "BUILDS=%CHECKOUT%\target\launcher-windows"
-"%JAVA%" %QUICK_START% --source 17 "%CHECKOUT%\tm\demo\src\launcher\BuildIfNeeded.java" "%CHECKOUT%" "%BUILDS%"
+"%JAVA%" %QUICK_START% --source 25 "%CHECKOUT%\tm\demo\src\launcher\BuildIfNeeded.java" "%CHECKOUT%" "%BUILDS%"
 if "%ERRORLEVEL%"=="3" exit /b 1
 if not "%ERRORLEVEL%"=="0" goto no_jdk
 set /p BUILD=<"%BUILDS%\current"
@@ -39,5 +39,5 @@ echo nemcon: %~1 is not available on Windows: run ./nemcon %~1 on Linux, for exa
 exit /b 2
 
 :no_jdk
-echo nemcon: "%JAVA%" could not run the build: install a JDK 17 or newer, or set JAVA_HOME to one. 1>&2
+echo nemcon: "%JAVA%" could not run the build: install a JDK 25 or newer, or set JAVA_HOME to one. 1>&2
 exit /b 1

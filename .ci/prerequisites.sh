@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Installs the programs that the tests need, from Debian and conda-forge, and exports where they are. It fails if one
-# cannot be installed. A variable that is already set is respected.
+# cannot be installed. A variable that is already set is respected. The JDK, Maven and Node.js must be there already.
 
 apt_get() {
     local sudo=()
@@ -8,16 +8,17 @@ apt_get() {
     "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q "$@"
 }
 
+javac -version 2>&1 | grep -Eq '^javac (2[5-9]|[3-9][0-9])' || fail "put a JDK 25 or newer on the PATH"
+command -v mvn >/dev/null || fail "put Maven 3.10 or newer on the PATH" # The build checks its version.
+node --version 2>&1 | grep -Eq '^v(2[6-9]|[3-9][0-9])' || fail "put Node.js 26 or newer on the PATH, for the console's test"
+
 missing=()
-javac -version 2>&1 | grep -Eq '^javac (1[7-9]|[2-9][0-9])' || missing+=(openjdk-17-jdk-headless)
-command -v mvn >/dev/null || missing+=(maven)
 command -v git >/dev/null || missing+=(git)
 command -v curl >/dev/null || missing+=(curl)
 command -v gpg >/dev/null || missing+=(gnupg) # for the signatures of a release
 command -v openssl >/dev/null || missing+=(openssl)
 command -v faketime >/dev/null || missing+=(faketime) # for scheduled jobs with wrong clocks
-command -v chromium >/dev/null || missing+=(chromium fonts-dejavu-core) # for the console's test, with npm
-command -v npm >/dev/null || missing+=(nodejs npm)
+command -v chromium >/dev/null || missing+=(chromium fonts-dejavu-core) # for the console's test
 command -v systemd-sysusers >/dev/null || missing+=(systemd-standalone-sysusers)
 command -v spin >/dev/null && command -v gcc >/dev/null || missing+=(spin gcc libc6-dev) # for the models
 [ -x /usr/sbin/firebird ] && command -v isql-fb >/dev/null || missing+=(firebird3.0-server firebird3.0-utils)
@@ -47,11 +48,3 @@ from_conda_forge() {
 from_conda_forge NEMCON_MYSQL mysql-server=8.4.2 bin/mysqld
 from_conda_forge NEMCON_CONSUL consul=1.7.3 bin/consul
 from_conda_forge ACTIONLINT actionlint bin/actionlint
-
-# Some tests run once more on a JDK that has virtual threads and can deny access to Unsafe.
-for jdk in "${JAVA_HOME_25_X64:-}" /usr/lib/jvm/*; do
-    if [ -x "$jdk/bin/java" ] && grep -Eqs '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' "$jdk/release"; then
-        export NEWER_JDK=${NEWER_JDK:-$jdk}
-    fi
-done
-from_conda_forge NEWER_JDK openjdk=25 lib/jvm

@@ -51,7 +51,7 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- Compares the API with that of releases. Its other dependencies are for reports. -->
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.25.4</version><scope>test</scope>
+      <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>1.1.0</version><scope>test</scope>
       <exclusions>
         <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
@@ -66,7 +66,7 @@
         <!-- Makes man pages and the script for completion from the model of the command line. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>manual</id>

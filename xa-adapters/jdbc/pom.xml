@@ -18,8 +18,8 @@
     <test.forks>3</test.forks>
     <!-- The conformance tests take longest, so they start first. Otherwise one of them runs alone at the end. -->
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
-    <derby.version>10.16.1.1</derby.version>
-    <jaybird.version>6.0.1</jaybird.version>
+    <derby.version>10.17.1.0</derby.version>
+    <jaybird.version>6.0.7</jaybird.version>
     <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->
     <api>
       io/nemcon/xa/package-info.java,
@@ -82,9 +82,9 @@
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-fixtures</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.alibaba</groupId><artifactId>druid</artifactId><version>1.2.28</version><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.13.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>11.0.29</version><scope>test</scope></dependency>
-    <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>2.8</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.14.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>11.0.30</version><scope>test</scope></dependency>
+    <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.3</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -21,7 +21,7 @@
       io/nemcon/jms/NemconConnectionFactoryBuilder.java,
       io/nemcon/jms/TransactionalConnectionFactory.java
     </api>
-    <activemq-classic.version>6.1.7</activemq-classic.version>
+    <activemq-classic.version>6.4.1</activemq-classic.version>
   </properties>
 
   <dependencies>
@@ -31,9 +31,9 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Brokers in the tests' own process. -->
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope>
     </dependency>
-    <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq-classic.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -41,9 +41,9 @@
     <!-- An application has the frameworks that it uses, in its own versions. These are the oldest generations that
          are supported. -->
     <spring.version>6.2.19</spring.version>
-    <feign.version>13.17</feign.version>
-    <grpc.version>1.85.1</grpc.version>
-    <dubbo.version>3.3.7</dubbo.version>
+    <feign.version>13.20</feign.version>
+    <grpc.version>1.86.0</grpc.version>
+    <dubbo.version>3.3.8</dubbo.version>
   </properties>
 
   <dependencies>

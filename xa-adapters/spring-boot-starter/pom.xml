@@ -31,20 +31,20 @@
     <!-- Spring Boot needs the names of the parameters of an Actuator operation. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <!-- Only for the classes that use the health API of Spring Boot 4. -->
-    <spring-boot-4.version>4.1.2</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <micrometer.version>1.15.12</micrometer.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <flyway.version>11.7.2</flyway.version>
     <liquibase.version>4.31.1</liquibase.version>
-    <feign.version>13.17</feign.version>
-    <grpc.version>1.85.1</grpc.version>
+    <feign.version>13.20</feign.version>
+    <grpc.version>1.86.0</grpc.version>
     <spring-grpc.version>1.1.2</spring-grpc.version>
     <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
     <shedlock.version>6.6.1</shedlock.version>
     <spring-integration.version>6.5.10</spring-integration.version>
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
-    <derby.version>10.16.1.1</derby.version>
+    <derby.version>10.17.1.0</derby.version>
   </properties>
 
   <dependencies>
@@ -129,8 +129,8 @@
       <groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version><scope>test</scope></dependency>
-    <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>2.7.3</version><scope>test</scope></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version><scope>test</scope></dependency>
+    <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>2.7.4</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbytools</artifactId><version>${derby.version}</version><scope>test</scope></dependency>

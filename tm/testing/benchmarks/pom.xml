@@ -17,14 +17,16 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <narayana.version>7.3.4.Final</narayana.version>
-    <jboss-logging.version>3.6.1.Final</jboss-logging.version>
+    <!-- The version that Narayana asks for. The benchmarks compare with its journal store. -->
+    <artemis-journal.version>2.44.0</artemis-journal.version>
+    <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <jboss-transaction-spi.version>8.0.0.Final</jboss-transaction-spi.version>
-    <agroal.version>2.8</agroal.version>
+    <agroal.version>3.3</agroal.version>
     <atomikos.version>6.0.0</atomikos.version>
     <!-- The version that the starter asks for. -->
     <spring.version>6.2.19</spring.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jetcd.version>0.8.6</jetcd.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <!-- The version that jetcd asks for. -->
     <grpc.version>1.76.0</grpc.version>
   </properties>
@@ -32,13 +34,14 @@
   <dependencyManagement>
     <dependencies>
       <!-- The newest version that a library here asks for. -->
-      <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.5</version></dependency>
+      <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.7</version></dependency>
       <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>${jboss-logging.version}</version></dependency>
-      <dependency><groupId>jakarta.activation</groupId><artifactId>jakarta.activation-api</artifactId><version>2.1.1</version></dependency>
+      <dependency><groupId>jakarta.activation</groupId><artifactId>jakarta.activation-api</artifactId><version>2.1.4</version></dependency>
       <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-jre</version></dependency>
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.42.0</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.54.0</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -67,7 +70,7 @@
     <dependency><groupId>io.agroal</groupId><artifactId>agroal-narayana</artifactId><version>${agroal.version}</version>
       <exclusions><exclusion><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-journal</artifactId><version>${artemis.version}</version></dependency>
+    <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-journal</artifactId><version>${artemis-journal.version}</version></dependency>
     <dependency><groupId>com.atomikos</groupId><artifactId>transactions-jta</artifactId><version>${atomikos.version}</version><classifier>jakarta</classifier></dependency>
     <dependency><groupId>com.atomikos</groupId><artifactId>transactions-jdbc</artifactId><version>${atomikos.version}</version><classifier>jakarta</classifier></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>${curator.version}</version></dependency>
@@ -81,7 +84,7 @@
     </dependency>
     <!-- Libraries that a ZooKeeper server needs and does not declare. It needs metrics-core too, which comes with
          Nemcon's server. -->
-    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>${jetcd.version}</version></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>

@@ -14,8 +14,8 @@
   <description>Tests of the product on real processes that are killed, paused and cut off. Ships nowhere.</description>
   <properties>
     <module.name>io.nemcon.torture</module.name>
-    <derby.version>10.16.1.1</derby.version>
-    <feign.version>13.17</feign.version>
+    <derby.version>10.17.1.0</derby.version>
+    <feign.version>13.20</feign.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -27,14 +27,14 @@
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><optional>true</optional></dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><optional>true</optional>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><optional>true</optional>
       <!-- The versions that Nemcon's server needs serve both. -->
       <exclusions>
         <exclusion><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId></exclusion>
         <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbynet</artifactId><version>${derby.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbyclient</artifactId><version>${derby.version}</version><optional>true</optional></dependency>
     <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>${feign.version}</version><optional>true</optional></dependency>

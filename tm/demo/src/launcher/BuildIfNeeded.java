@@ -121,7 +121,7 @@ final class BuildIfNeeded {
                 .filter(File::isFile)
                 .map(File::getAbsolutePath)
                 .findFirst()
-                .orElseThrow(() -> exit("no mvn on the PATH: install Maven 3.8 or newer."));
+                .orElseThrow(() -> exit("no mvn on the PATH: install Maven 3.10 or newer."));
     }
 
     private void publish(FileTime began) throws IOException {

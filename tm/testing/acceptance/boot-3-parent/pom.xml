@@ -18,11 +18,9 @@
   <description>Runs tests as Nemcon's own parent does, which explains these settings. Ships nowhere.</description>
 
   <properties>
-    <java.version>17</java.version>
-    <test.jdk>${java.home}</test.jdk>
+    <java.version>25</java.version>
     <!-- What the formatter does in the profile "lint": check or apply. -->
     <spotless.goal>check</spotless.goal>
-    <jvm>${test.jdk}/bin/java</jvm>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <failsafe.includes>**/*SmokeIT.java</failsafe.includes>
@@ -55,16 +53,16 @@
                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
               </compilerArgs>
               <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.54.0</version></path>
               </annotationProcessorPaths>
             </configuration>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
-              <java><palantirJavaFormat><version>2.83.0</version></palantirJavaFormat><removeUnusedImports/></java>
+              <java><palantirJavaFormat><version>2.103.0</version></palantirJavaFormat><removeUnusedImports/></java>
             </configuration>
             <executions>
               <execution><goals><goal>${spotless.goal}</goal></goals><phase>validate</phase></execution>

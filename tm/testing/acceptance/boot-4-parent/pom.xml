@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>io.nemcon</groupId>
@@ -18,9 +18,7 @@
   <description>Runs tests as Nemcon's own parent does, which explains these settings. Ships nowhere.</description>
 
   <properties>
-    <java.version>17</java.version>
-    <test.jdk>${java.home}</test.jdk>
-    <jvm>${test.jdk}/bin/java</jvm>
+    <java.version>25</java.version>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <failsafe.includes>**/*SmokeIT.java</failsafe.includes>

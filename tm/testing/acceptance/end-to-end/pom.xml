@@ -24,14 +24,14 @@
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><scope>test</scope></dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis.version}</version><scope>test</scope>
       <!-- The versions that Nemcon's server needs serve both. -->
       <exclusions>
         <exclusion><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId></exclusion>
         <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <!-- A real Kafka, to which outboxes deliver. -->

@@ -1,5 +1,5 @@
 @echo off
-rem Runs the nemcon command line of an unpacked archive on Windows. Needs only Java 17 or newer. Tested only under Wine.
+rem Runs the nemcon command line of an unpacked archive on Windows. Needs only Java 25 or newer. Tested only under Wine.
 rem   JAVA_HOME         the Java to use (default: the java on the PATH)
 rem   NEMCON_JAVA_OPTS  further JVM options; they override those set here
 rem   NEMCON_CLASSPATH  further jars, such as a database's driver or a broker's client

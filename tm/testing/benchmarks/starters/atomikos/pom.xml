@@ -12,6 +12,7 @@
   <groupId>starters</groupId>
   <artifactId>shop-atomikos</artifactId>
   <version>1</version>
+  <!-- Atomikos' starter needs Spring Boot 3.3, which cannot read the class files of Java 25. -->
   <properties><java.version>17</java.version></properties>
 
   <dependencies>

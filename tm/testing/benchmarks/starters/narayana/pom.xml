@@ -12,7 +12,7 @@
   <groupId>starters</groupId>
   <artifactId>shop-narayana</artifactId>
   <version>1</version>
-  <properties><java.version>17</java.version></properties>
+  <properties><java.version>25</java.version></properties>
 
   <dependencies>
     <dependency><groupId>dev.snowdrop</groupId><artifactId>narayana-spring-boot-starter</artifactId><version>3.4.2.2</version></dependency>

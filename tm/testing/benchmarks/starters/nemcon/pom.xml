@@ -12,7 +12,7 @@
   <groupId>starters</groupId>
   <artifactId>shop-nemcon</artifactId>
   <version>1</version>
-  <properties><java.version>17</java.version></properties>
+  <properties><java.version>25</java.version></properties>
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring-boot-starter</artifactId><version>0.1.0-SNAPSHOT</version></dependency>

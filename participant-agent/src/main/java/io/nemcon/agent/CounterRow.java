@@ -148,9 +148,11 @@ final class CounterRow {
         own.forEach(one -> steps = Math.max(steps, one.steps()));
         List<Counter> expected = OwnStep.expected(known.all(), before);
         CounterWriter.Step step = database.step(
-                session, 1 + Math.floorMod(port.host().randomLong(), WRITER_BOUND), ++steps, true, rows -> OwnStep.loss(
-                                rows, expected, before, port.isEmbedded())
-                        .isEmpty());
+                session,
+                1 + Math.floorMod(port.host().randomLong(), WRITER_BOUND),
+                ++steps,
+                true,
+                rows -> OwnStep.loss(rows, expected, before, port.isEmbedded()).isEmpty());
         if (step != null) {
             List<Long> verified = Stream.concat(known.ofEndedSessions().stream(), own.stream())
                     .filter(one -> one.table() == step.counter().table())

@@ -162,8 +162,9 @@ class AgentStepDownTest {
         ParticipantAgent billingAgent = ParticipantAgent.of(billingProcess);
         billingAgent.register(wrongDatabase);
 
-        eventually().untilAsserted(() -> assertThat(billingAgent.vitals().get(0).faults())
-                .anyMatch(fault -> fault.contains("the group knows another database by that name")));
+        eventually()
+                .untilAsserted(() -> assertThat(billingAgent.vitals().get(0).faults())
+                        .anyMatch(fault -> fault.contains("the group knows another database by that name")));
         eventually()
                 .until(() ->
                         billingProcess.registeredAgents(wrongDatabase.name()).isEmpty());
@@ -224,8 +225,9 @@ class AgentStepDownTest {
         eventually().until(() -> !correctDatabase.isPrepared(branch.toString()));
 
         assertThat(wrongDatabase.receivedCommands).hasSize(1);
-        eventually().untilAsserted(() -> assertThat(billingProcess.unfinishedBranches(correctDatabase.name()))
-                .isEmpty());
+        eventually()
+                .untilAsserted(() -> assertThat(billingProcess.unfinishedBranches(correctDatabase.name()))
+                        .isEmpty());
         assertThat(billingProcess.openIncidents())
                 .allSatisfy(incident -> assertThat(incident.evidence()).contains("GRANT \"app\" TO \"recovery\""))
                 .extracting(Answer.IncidentInfo::kind)
@@ -243,11 +245,12 @@ class AgentStepDownTest {
         ParticipantAgent unable = ParticipantAgent.of(billingProcess);
         unable.register(wrongDatabase);
 
-        eventually().untilAsserted(() -> assertThat(billingProcess.openIncidents())
-                .singleElement()
-                .satisfies(incident -> assertThat(incident.evidence())
-                        .contains("the driver says: xxx")
-                        .hasSize(1_000)));
+        eventually()
+                .untilAsserted(() -> assertThat(billingProcess.openIncidents())
+                        .singleElement()
+                        .satisfies(incident -> assertThat(incident.evidence())
+                                .contains("the driver says: xxx")
+                                .hasSize(1_000)));
         unable.close();
     }
 }

@@ -116,8 +116,9 @@ class DisconnectedApplicationTest {
         stock.committedByGtrid.put(application.gtrid(1), true);
         agent.register(orders);
         agent.register(stock);
-        eventually().until(() -> agent.vitals().stream()
-                .allMatch(one -> one.active() && one.scannedAgoMs() != VitalSigns.NEVER));
+        eventually()
+                .until(() -> agent.vitals().stream()
+                        .allMatch(one -> one.active() && one.scannedAgoMs() != VitalSigns.NEVER));
 
         disconnectApplicationFor(150);
 
@@ -136,9 +137,10 @@ class DisconnectedApplicationTest {
                     new SessionCommand.RegisterAgent(database.name(), SessionCommand.RegisterAgent.KNOWS_DECIDERS)));
             agent.register(database);
         }
-        eventually().until(() -> FakeClientProcess.awaitResult(
-                        node.look(ledger -> ledger.substituteAgents(application.session::equals)))
-                .equals(Map.of(agentProcess.session, List.of(orders.name(), stock.name()))));
+        eventually()
+                .until(() -> FakeClientProcess.awaitResult(
+                                node.look(ledger -> ledger.substituteAgents(application.session::equals)))
+                        .equals(Map.of(agentProcess.session, List.of(orders.name(), stock.name()))));
         BranchId committed = prepareOrdersBranch(1, DeciderTag.of(stock.name()));
         BranchId undecided = prepareOrdersBranch(2, DeciderTag.of(stock.name()));
         stock.committedByGtrid.put(application.gtrid(1), true);

@@ -322,11 +322,12 @@ class LastResourceRecoveryIT {
         BranchId missing = prepareOrdersBranch(2);
         addCommitRecord(records, committed);
         application.kill();
-        eventually().until(() -> !((Answer.Outcomes) FakeClientProcess.awaitResult(
-                        ordersProcess.query(new Query.Outcomes(List.of(missing.gtrid())))))
-                .outcomes()
-                .get(0)
-                .ownerAlive());
+        eventually()
+                .until(() -> !((Answer.Outcomes) FakeClientProcess.awaitResult(
+                                ordersProcess.query(new Query.Outcomes(List.of(missing.gtrid())))))
+                        .outcomes()
+                        .get(0)
+                        .ownerAlive());
         ordersAgent.register(orders);
         stockAgent.register(stock);
 

@@ -86,14 +86,16 @@ class ParticipantAgentIT {
     }
 
     private void awaitNothingUnfinished() {
-        eventually().untilAsserted(() -> assertThat(agentProcess.unfinishedBranches(orders.name()))
-                .isEmpty());
+        eventually()
+                .untilAsserted(() -> assertThat(agentProcess.unfinishedBranches(orders.name()))
+                        .isEmpty());
     }
 
     private void awaitIncident(IncidentKind kind, String branch) {
-        eventually().untilAsserted(() -> assertThat(agentProcess.openIncidents())
-                .extracting(Answer.IncidentInfo::kind, Answer.IncidentInfo::branch)
-                .contains(tuple(kind, branch)));
+        eventually()
+                .untilAsserted(() -> assertThat(agentProcess.openIncidents())
+                        .extracting(Answer.IncidentInfo::kind, Answer.IncidentInfo::branch)
+                        .contains(tuple(kind, branch)));
     }
 
     /** The application is killed between the decision and phase two. */
@@ -164,8 +166,9 @@ class ParticipantAgentIT {
         application.kill();
 
         awaitIncident(IncidentKind.LOST_BRANCH, committed.toString());
-        eventually().untilAsserted(() -> assertThat(agentProcess.unfinishedBranches(orders.name()))
-                .noneMatch(one -> one.branch().equals(aborted)));
+        eventually()
+                .untilAsserted(() -> assertThat(agentProcess.unfinishedBranches(orders.name()))
+                        .noneMatch(one -> one.branch().equals(aborted)));
         assertThat(agentProcess.openIncidents())
                 .extracting(Answer.IncidentInfo::kind)
                 .containsExactlyInAnyOrder(IncidentKind.RESOURCE_SET_BACK, IncidentKind.LOST_BRANCH);
@@ -383,8 +386,10 @@ class ParticipantAgentIT {
         orders.prepare(another, 10_000);
         agent.register(orders);
         awaitIncident(IncidentKind.FOREIGN_BRANCH, orphaned.toString());
-        assertThat(agentProcess.openIncidents()).singleElement().satisfies(incident -> assertThat(incident.evidence())
-                .contains("has lost its log", "an operator must finish the branch", "The outcome is unknown"));
+        assertThat(agentProcess.openIncidents())
+                .singleElement()
+                .satisfies(incident -> assertThat(incident.evidence())
+                        .contains("has lost its log", "an operator must finish the branch", "The outcome is unknown"));
         assertThat(orders.receivedCommands).isEmpty();
     }
 

@@ -151,9 +151,10 @@ class RestoreHoldsTest {
     }
 
     private void awaitOnly(long incident) {
-        eventually().untilAsserted(() -> assertThat(agentProcess.openIncidents())
-                .extracting(IncidentInfo::incident)
-                .containsExactly(incident));
+        eventually()
+                .untilAsserted(() -> assertThat(agentProcess.openIncidents())
+                        .extracting(IncidentInfo::incident)
+                        .containsExactly(incident));
     }
 
     private void asOperator(OperatorCommand command) throws Exception {

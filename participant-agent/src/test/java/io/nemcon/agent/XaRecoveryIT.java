@@ -98,8 +98,9 @@ class XaRecoveryIT {
     }
 
     private void awaitNothingUnfinished() {
-        eventually().untilAsserted(() -> assertThat(agentProcess.unfinishedBranches(QUEUE))
-                .isEmpty());
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(agentProcess.unfinishedBranches(QUEUE)).isEmpty());
     }
 
     private List<IncidentKind> openIncidentKinds() throws Exception {

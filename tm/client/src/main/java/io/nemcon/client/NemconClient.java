@@ -292,7 +292,6 @@ final class NemconClient implements Nemcon {
             sessions.close(config.closeTimeout(), manager::rollBackOpenTransactions);
             manager.close();
             channel.close();
-            RecordMethodCaches.displace();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nemcon.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
@@ -8,13 +9,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 
 /** A container's thread outlives a web application, and must not keep its classes. */
-@EnabledOnJre(value = JRE.JAVA_17, disabledReason = "later JDKs keep classes of records until memory is short")
 class UnloadingTest {
 
     /** Runs in a class loader of its own. */
@@ -36,9 +35,16 @@ class UnloadingTest {
         WeakReference<ClassLoader> loader = deployAndRun();
 
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
-            System.gc();
+            clearSoftReferences();
             return loader.get() == null;
         });
+    }
+
+    /** The JDK holds classes of records softly, and has to let go of them before it reports that memory is short. */
+    private static void clearSoftReferences() {
+        long length = Runtime.getRuntime().maxMemory() / Long.BYTES + 1;
+        assertThatThrownBy(() -> Arrays.fill(new long[(int) Math.min(length, Integer.MAX_VALUE - 8)], 0))
+                .isInstanceOf(OutOfMemoryError.class);
     }
 
     private static WeakReference<ClassLoader> deployAndRun() throws Exception {

@@ -79,10 +79,11 @@ class ApiTest {
         parts.addAll(type.getConstructors());
         parts.addAll(type.getMethods());
         parts.addAll(type.getFields());
-        return parts.stream().flatMap(part -> part.getCompatibilityChanges().stream()
-                .filter(change -> !change.isBinaryCompatible())
-                .map(JApiCompatibilityChange::getType)
-                .map(change -> type.getFullyQualifiedName() + ": " + change + nameOf(part)));
+        return parts.stream()
+                .flatMap(part -> part.getCompatibilityChanges().stream()
+                        .filter(change -> !change.isBinaryCompatible())
+                        .map(JApiCompatibilityChange::getType)
+                        .map(change -> type.getFullyQualifiedName() + ": " + change + nameOf(part)));
     }
 
     private static String nameOf(JApiCompatibility part) {

@@ -28,10 +28,12 @@ class KubernetesIT {
         }
         Map<String, String> variables = VARIABLE.matcher(Files.readString(Path.of("src/deploy/kubernetes/nemcon.yaml")))
                 .results()
-                .collect(Collectors.toMap((MatchResult one) -> one.group(1), one -> one.group(2)
-                        .replace("$(POD)", "nemcon-1")
-                        .replace("$(SERVICE_DOMAIN)", "nemcon")
-                        .replace("/etc/nemcon", keys.toString())));
+                .collect(Collectors.toMap(
+                        (MatchResult one) -> one.group(1),
+                        one -> one.group(2)
+                                .replace("$(POD)", "nemcon-1")
+                                .replace("$(SERVICE_DOMAIN)", "nemcon")
+                                .replace("/etc/nemcon", keys.toString())));
 
         assertThat(variables).hasSize(14).containsEntry("NEMCON_JAVA_OPTS", "-XX:MaxRAMPercentage=50");
         assertThat(NodeConfig.read(null, variables, List.of()).described())

@@ -86,8 +86,9 @@ class FailingRequestsTest {
         assertThatThrownBy(() -> get(request))
                 .cause()
                 .hasMessageContaining(message)
-                .isInstanceOfSatisfying(GroupException.class, refused -> assertThat(refused.knowledge())
-                        .isEqualTo(GroupException.Knowledge.REFUSED));
+                .isInstanceOfSatisfying(
+                        GroupException.class,
+                        refused -> assertThat(refused.knowledge()).isEqualTo(GroupException.Knowledge.REFUSED));
     }
 
     @Test

@@ -252,8 +252,10 @@ class JoinedCommitsTest {
         b.votes(Vote.YES);
         node.close();
         node = start(folder);
-        assertThat(lost).satisfiesAnyOf(one -> assertThat(one).isNotDone(), one -> assertThat(one)
-                .isCompletedExceptionally());
+        assertThat(lost)
+                .satisfiesAnyOf(
+                        one -> assertThat(one).isNotDone(),
+                        one -> assertThat(one).isCompletedExceptionally());
 
         Process appAgain = onNewNode(app);
         Process bAgain = onNewNode(b);

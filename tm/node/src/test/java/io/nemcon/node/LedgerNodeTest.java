@@ -302,8 +302,9 @@ class LedgerNodeTest {
             log.follow("tm2:7650");
             assertThatThrownBy(() -> get(channel.inquire(List.of(gtrid))))
                     .cause()
-                    .isInstanceOfSatisfying(NotLeaderException.class, refusal -> assertThat(refusal.leader())
-                            .isEqualTo("tm2:7650"));
+                    .isInstanceOfSatisfying(
+                            NotLeaderException.class,
+                            refusal -> assertThat(refusal.leader()).isEqualTo("tm2:7650"));
         }
     }
 

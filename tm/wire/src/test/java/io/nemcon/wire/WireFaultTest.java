@@ -221,9 +221,11 @@ class WireFaultTest {
         WireConnection connection = wires.up(wires.connection(proxy.port()));
         proxy.toServer().mode(Mode.STALL);
         CompletableFuture<byte[]> large = connection.call(RecordingService.NUMBER, 1, new byte[15_000_000], LONG);
-        Eventually.until("its bytes fill the buffers", () -> connection
-                .call(RecordingService.NUMBER, 1, new byte[1], LONG)
-                .isCompletedExceptionally());
+        Eventually.until(
+                "its bytes fill the buffers",
+                () -> connection
+                        .call(RecordingService.NUMBER, 1, new byte[1], LONG)
+                        .isCompletedExceptionally());
 
         proxy.resetAll();
 

@@ -100,10 +100,12 @@ class WireHandshakeTest {
 
     /** Waits until the server has logged a warning that contains all of these values. */
     private void awaitServerWarning(String... values) {
-        Eventually.until(() -> List.of(values) + " in " + logged(), () -> List.copyOf(log.list).stream()
-                .filter(event -> event.getLevel() == Level.WARN)
-                .filter(event -> event.getLoggerName().startsWith(WireServer.class.getPackageName()))
-                .anyMatch(event -> Stream.of(values).allMatch(event.getFormattedMessage()::contains)));
+        Eventually.until(
+                () -> List.of(values) + " in " + logged(),
+                () -> List.copyOf(log.list).stream()
+                        .filter(event -> event.getLevel() == Level.WARN)
+                        .filter(event -> event.getLoggerName().startsWith(WireServer.class.getPackageName()))
+                        .anyMatch(event -> Stream.of(values).allMatch(event.getFormattedMessage()::contains)));
     }
 
     /** The connection after the node has refused it. */
@@ -447,9 +449,11 @@ class WireHandshakeTest {
         }
         try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             WireConnection connection = wires.connection(mute.getLocalPort(), limits);
-            Eventually.until(connection::lastFailure, () -> connection
-                    .lastFailure()
-                    .equals("the handshake did not finish within 100 ms" + " (handshakeTimeout)"));
+            Eventually.until(
+                    connection::lastFailure,
+                    () -> connection
+                            .lastFailure()
+                            .equals("the handshake did not finish within 100 ms" + " (handshakeTimeout)"));
             assertThat(failure(call(connection, "x")).status()).isEqualTo(WireStatus.UNAVAILABLE);
         }
     }

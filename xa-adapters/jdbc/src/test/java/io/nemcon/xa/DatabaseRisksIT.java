@@ -187,12 +187,16 @@ class DatabaseRisksIT {
     void postgresWithoutFsyncInEveryMode() throws Exception {
         String url = postgresWithoutFsync();
         assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url));
-        assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url)
-                .mode(Mode.LOCAL));
+        assertRisk(
+                RiskKind.UNFORCED_COMMITS,
+                "fsync is off",
+                builder -> builder.url(url).mode(Mode.LOCAL));
         assertNoRisk(builder -> builder.url(url).property(AdapterSettings.DISPOSABLE, "true"));
         Undo.in(url, null, null).installAll();
-        assertRisk(RiskKind.UNFORCED_COMMITS, "fsync is off", builder -> builder.url(url)
-                .mode(Mode.UNDO));
+        assertRisk(
+                RiskKind.UNFORCED_COMMITS,
+                "fsync is off",
+                builder -> builder.url(url).mode(Mode.UNDO));
 
         Duration timeout = Duration.ofSeconds(5);
         AdapterSettings settings =
@@ -250,8 +254,10 @@ class DatabaseRisksIT {
         AutoCloseable fix = keep(() -> TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 1"));
         TestMariaDb.execute(url, "set global innodb_flush_log_at_trx_commit = 2");
         assertRisk(RiskKind.UNFORCED_COMMITS, "innodb_flush_log_at_trx_commit", builder -> builder.url(url));
-        assertRisk(RiskKind.UNFORCED_COMMITS, "innodb_flush_log_at_trx_commit", builder -> builder.url(url)
-                .mode(Mode.LOCAL));
+        assertRisk(
+                RiskKind.UNFORCED_COMMITS,
+                "innodb_flush_log_at_trx_commit",
+                builder -> builder.url(url).mode(Mode.LOCAL));
 
         Nemcon nemcon = keep(Nemcon.open(config(RiskPolicy.REFUSE)));
         NemconDataSource stock = stock(nemcon);
@@ -288,9 +294,10 @@ class DatabaseRisksIT {
         PlainSql.execute(owner, "create user app password ''");
         PlainSql.execute(owner, "grant alter any schema to app");
 
-        assertRisk(RiskKind.UNFORCED_COMMITS, "ALTER USER APP ADMIN TRUE", builder -> builder.url(owner.getURL())
-                .user("app")
-                .mode(Mode.LOCAL));
+        assertRisk(
+                RiskKind.UNFORCED_COMMITS,
+                "ALTER USER APP ADMIN TRUE",
+                builder -> builder.url(owner.getURL()).user("app").mode(Mode.LOCAL));
     }
 
     @Test
@@ -474,11 +481,14 @@ class DatabaseRisksIT {
         TestMySql.resetDatabase(DATABASE);
         String servers = "//127.0.0.1:" + TestMariaDb.port() + ",127.0.0.1:" + TestMySql.port() + "/" + DATABASE
                 + "?user=root&allowPublicKeyRetrieval=true";
-        assertRisk(RiskKind.SEVERAL_SERVERS, "2 servers", builder -> builder.url("jdbc:mariadb:" + servers)
-                .mode(Mode.LOCAL));
+        assertRisk(
+                RiskKind.SEVERAL_SERVERS,
+                "2 servers",
+                builder -> builder.url("jdbc:mariadb:" + servers).mode(Mode.LOCAL));
         assertRefused(
-                RiskKind.SEVERAL_SERVERS, "2 servers", builder -> builder.url("jdbc:mariadb:loadbalance:" + servers)
-                        .mode(Mode.LOCAL));
+                RiskKind.SEVERAL_SERVERS,
+                "2 servers",
+                builder -> builder.url("jdbc:mariadb:loadbalance:" + servers).mode(Mode.LOCAL));
 
         String twoNames = servers.replace("127.0.0.1:" + TestMySql.port(), "localhost:" + TestMariaDb.port());
         assertNoRisk(builder -> builder.url("jdbc:mariadb:" + twoNames).mode(Mode.LOCAL));
@@ -577,8 +587,10 @@ class DatabaseRisksIT {
         String url = mariaDb();
         Undo.in(url, null, null).installAll();
         TestMariaDb.execute(url, "drop procedure nemcon_record_intent");
-        assertRisk(RiskKind.OUTDATED_TABLES, "nemcon undo install", builder -> builder.url(url)
-                .mode(Mode.UNDO));
+        assertRisk(
+                RiskKind.OUTDATED_TABLES,
+                "nemcon undo install",
+                builder -> builder.url(url).mode(Mode.UNDO));
     }
 
     /** A proxy that speaks MySQL's protocol greets with its own connection id, which follows the server's version. */

@@ -94,8 +94,9 @@ class NemconDataSourceTest {
                 .transactionRequired(true)
                 .build()) {
             assertThatThrownBy(strict::getConnection)
-                    .isInstanceOfSatisfying(SQLException.class, refused -> assertThat(refused.getSQLState())
-                            .isEqualTo("25000"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            refused -> assertThat(refused.getSQLState()).isEqualTo("25000"))
                     .hasMessageContaining("strict")
                     .hasMessageContaining("begin one, or join the caller's");
             transactions.begin();

@@ -463,8 +463,9 @@ abstract class BrokerConformance {
         try (NemconConnectionFactory identified = NemconConnectionFactory.builder(nemcon, "identified")
                 .broker(factory(name))
                 .build()) {
-            await().atMost(Duration.ofMillis(WAIT_MS)).until(() -> ParticipantAgent.of(nemcon).vitals().stream()
-                    .allMatch(one -> one.scannedAgoMs() != VitalSigns.NEVER));
+            await().atMost(Duration.ofMillis(WAIT_MS))
+                    .until(() -> ParticipantAgent.of(nemcon).vitals().stream()
+                            .allMatch(one -> one.scannedAgoMs() != VitalSigns.NEVER));
             try (Connection connection = identified.forListeners().createConnection();
                     Session session = connection.createSession()) {
                 assertThat(connection.getClientID()).isEqualTo(name);

@@ -69,8 +69,9 @@ class RefusedMessagesTest {
             early.createProducer().send(queue, "before");
             tx.begin();
 
-            assertRefusedAndRolledBack(RiskKind.CONNECTION_OUTSIDE_TRANSACTION, () -> early.createProducer()
-                    .send(queue, "during"));
+            assertRefusedAndRolledBack(
+                    RiskKind.CONNECTION_OUTSIDE_TRANSACTION,
+                    () -> early.createProducer().send(queue, "during"));
         }
 
         assertThat(Messages.receive(jobs, "early")).isEqualTo("before");
@@ -109,7 +110,8 @@ class RefusedMessagesTest {
             tx.begin();
             try (JMSContext context = jobs.createContext()) {
                 assertRefusedAndRolledBack(
-                        RiskKind.CONSUMER_PER_TRANSACTION, () -> context.createConsumer(context.createQueue("grouped"))
+                        RiskKind.CONSUMER_PER_TRANSACTION,
+                        () -> context.createConsumer(context.createQueue("grouped"))
                                 .receive(30_000));
             }
         }

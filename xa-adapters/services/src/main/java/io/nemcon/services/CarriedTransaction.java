@@ -22,8 +22,9 @@ public final class CarriedTransaction {
     CarriedTransaction(Transaction transaction, ServiceCall serviceCall, InstanceAffinity affinity, Runnable onEnd) {
         this.guard = serviceCall instanceof ServiceCallGuard.Factory factory
                 ? factory.newGuard()
-                : new ServiceCallGuard(transaction, reason -> TransactionControl.of(transaction)
-                        .setRollbackOnlyAfterFailedCall(reason));
+                : new ServiceCallGuard(
+                        transaction,
+                        reason -> TransactionControl.of(transaction).setRollbackOnlyAfterFailedCall(reason));
         this.context = serviceCall.numbered().context();
         this.serviceCall = serviceCall;
         this.affinity = affinity;

@@ -104,8 +104,9 @@ class PeerRulesTest {
                 withLog("tm3", Founding.DONE, 3, 700),
                 withLog("tm4", Founding.EMPTY, 0, 0));
 
-        assertThat(PeerRules.of(nodes, false)).singleElement().satisfies(problem -> assertThat(problem.advice())
-                .contains("the data folder of tm2"));
+        assertThat(PeerRules.of(nodes, false))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.advice()).contains("the data folder of tm2"));
     }
 
     private static PeerRules.Node withLog(String address, Founding founding, long term, long index) {

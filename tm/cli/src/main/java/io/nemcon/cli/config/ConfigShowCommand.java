@@ -83,9 +83,11 @@ final class ConfigShowCommand implements Callable<Integer> {
         for (String line : described.lines().toList()) {
             int split = line.indexOf('=');
             if (split < line.length() - 1) {
-                options.known().find(line.substring(0, split)).ifPresent(setting -> bySource.computeIfAbsent(
-                                values.sourceOf(setting), source -> new ArrayList<>())
-                        .add(line));
+                options.known()
+                        .find(line.substring(0, split))
+                        .ifPresent(setting -> bySource.computeIfAbsent(
+                                        values.sourceOf(setting), source -> new ArrayList<>())
+                                .add(line));
             }
         }
         return bySource;

@@ -89,12 +89,11 @@ final class TxShowCommand extends GroupTask {
             out.line("joined by", session(one.name(), one.session(), one.alive()));
         }
         if (info.sinceMs() != 0) {
-            String event =
-                    switch (info.outcome()) {
-                        case FORGOTTEN -> "reported";
-                        case PENDING -> "queried";
-                        case COMMITTED, ABORTED -> "decided";
-                    };
+            String event = switch (info.outcome()) {
+                case FORGOTTEN -> "reported";
+                case PENDING -> "queried";
+                case COMMITTED, ABORTED -> "decided";
+            };
             out.line(event, Text.moment(info.sinceMs(), nowMs));
         }
         if (resolution != null) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -161,25 +162,35 @@ public final class PropagatingHttpClient extends HttpClient {
         return new RedirectedRequest<>(own, client.followRedirects(), takesPart, handler);
     }
 
-    /** Closes the wrapped client. Does nothing before JDK 21, where clients can't be closed. */
-    @SuppressWarnings("MissingOverride") // compiled for JDK 17
+    @Override
     public void close() {
-        close(client);
-        if (direct != null) {
-            close(direct);
-        }
+        clients().forEach(HttpClient::close);
     }
 
-    private static void close(HttpClient one) {
-        if (one instanceof AutoCloseable open) {
-            try {
-                open.close();
-            } catch (RuntimeException failed) {
-                throw failed;
-            } catch (Exception undeclared) {
-                throw new IllegalStateException("the HTTP client failed to close", undeclared);
-            }
-        }
+    @Override
+    public void shutdown() {
+        clients().forEach(HttpClient::shutdown);
+    }
+
+    @Override
+    public void shutdownNow() {
+        clients().forEach(HttpClient::shutdownNow);
+    }
+
+    @Override
+    public boolean awaitTermination(Duration duration) throws InterruptedException {
+        long began = System.nanoTime();
+        return client.awaitTermination(duration)
+                && (direct == null || direct.awaitTermination(duration.minusNanos(System.nanoTime() - began)));
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return clients().allMatch(HttpClient::isTerminated);
+    }
+
+    private Stream<HttpClient> clients() {
+        return direct == null ? Stream.of(client) : Stream.of(client, direct);
     }
 
     /** Returns the wrapped client's: a WebSocket belongs to no transaction. */

@@ -85,11 +85,10 @@ public final class LedgerIncidents implements Incidents {
             throw new IllegalArgumentException("'" + ForeignText.shown(transaction)
                     + "' is not a transaction id: use the 56 hexadecimal digits from the incident, or a branch id");
         }
-        Decision decided =
-                switch (decision) {
-                    case COMMIT -> Decision.COMMIT;
-                    case ROLLBACK -> Decision.ABORT;
-                };
+        Decision decided = switch (decision) {
+            case COMMIT -> Decision.COMMIT;
+            case ROLLBACK -> Decision.ABORT;
+        };
         send(
                 new OperatorCommand.Resolve(gtrid, decided),
                 request,
@@ -98,11 +97,10 @@ public final class LedgerIncidents implements Incidents {
 
     @Override
     public void declareRestored(long incident, Restored restored, OperatorRequest request) {
-        RestoreScope scope =
-                switch (restored) {
-                    case ONLY_THIS_DATABASE -> RestoreScope.ONLY_THIS_DATABASE;
-                    case SEVERAL_DATABASES -> RestoreScope.SEVERAL_DATABASES;
-                };
+        RestoreScope scope = switch (restored) {
+            case ONLY_THIS_DATABASE -> RestoreScope.ONLY_THIS_DATABASE;
+            case SEVERAL_DATABASES -> RestoreScope.SEVERAL_DATABASES;
+        };
         send(
                 new OperatorCommand.DeclareRestore(incident, scope),
                 request,

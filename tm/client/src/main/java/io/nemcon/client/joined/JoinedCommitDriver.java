@@ -476,12 +476,11 @@ final class JoinedCommitDriver implements Terminator {
     private void releaseAndRunAfterCompletion(Outcome decided) {
         releaseBranches();
         Told result = resultOfOwnWork(decided);
-        int status =
-                switch (result.kind()) {
-                    case COMMITTED, HEURISTIC_COMMIT -> Status.STATUS_COMMITTED;
-                    case ROLLED_BACK, HEURISTIC_ROLLBACK -> Status.STATUS_ROLLEDBACK;
-                    case MIXED, UNKNOWN -> Status.STATUS_UNKNOWN;
-                };
+        int status = switch (result.kind()) {
+            case COMMITTED, HEURISTIC_COMMIT -> Status.STATUS_COMMITTED;
+            case ROLLED_BACK, HEURISTIC_ROLLBACK -> Status.STATUS_ROLLEDBACK;
+            case MIXED, UNKNOWN -> Status.STATUS_UNKNOWN;
+        };
         transaction.lifecycle().setStatus(status);
         transaction.lifecycle().setResult(result);
         transaction.synchronizations().runAfterCompletion(status, transaction);

@@ -43,9 +43,10 @@ public final class LocalModeLocks {
     }
 
     private static Optional<String> refusalMessage(Gtrid gtrid, List<Enlistment> branches) {
-        return findBranchThatCannotPrepare(branches).flatMap(local -> findConflictWithLocks(local, branches)
-                .map(reason -> "tx " + gtrid + ": " + local.describe() + " cannot be prepared, so it can commit "
-                        + reason + BranchList.remedyHint(local)));
+        return findBranchThatCannotPrepare(branches)
+                .flatMap(local -> findConflictWithLocks(local, branches)
+                        .map(reason -> "tx " + gtrid + ": " + local.describe()
+                                + " cannot be prepared, so it can commit " + reason + BranchList.remedyHint(local)));
     }
 
     private static Optional<String> findConflictWithLocks(Enlistment local, List<Enlistment> branches) {

@@ -157,9 +157,11 @@ public final class WaitReporter implements AutoCloseable {
 
     private Map<LockWaitSource, CompletableFuture<ServerWaits>> queryLockWaits(List<TransactionWaits> transactions) {
         Map<LockWaitSource, List<Long>> connections = new LinkedHashMap<>();
-        transactions.stream().flatMap(TransactionWaits::connections).forEach(one -> connections
-                .computeIfAbsent(one.source(), first -> new ArrayList<>())
-                .add(one.id()));
+        transactions.stream()
+                .flatMap(TransactionWaits::connections)
+                .forEach(one -> connections
+                        .computeIfAbsent(one.source(), first -> new ArrayList<>())
+                        .add(one.id()));
         Map<LockWaitSource, CompletableFuture<ServerWaits>> queryResults = new LinkedHashMap<>();
         connections.forEach((source, ids) -> {
             CompletableFuture<ServerWaits> answer = queries.startQuery(source, ids);

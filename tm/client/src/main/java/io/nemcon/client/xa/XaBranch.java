@@ -343,13 +343,12 @@ public final class XaBranch implements Branch {
 
     /** Returns the heuristic outcome that the exception reports (XA 3.3, XA_HEUR*); null if it reports none. */
     private static @Nullable BranchEnd heuristicOutcomeOf(XAException failed, Ended wanted, String message) {
-        Ended outcome =
-                switch (failed.errorCode) {
-                    case XAException.XA_HEURCOM -> Ended.COMMITTED;
-                    case XAException.XA_HEURRB -> Ended.ROLLED_BACK;
-                    case XAException.XA_HEURMIX, XAException.XA_HEURHAZ -> Ended.MIXED;
-                    default -> null;
-                };
+        Ended outcome = switch (failed.errorCode) {
+            case XAException.XA_HEURCOM -> Ended.COMMITTED;
+            case XAException.XA_HEURRB -> Ended.ROLLED_BACK;
+            case XAException.XA_HEURMIX, XAException.XA_HEURHAZ -> Ended.MIXED;
+            default -> null;
+        };
         return outcome == null ? null : new BranchEnd(outcome, outcome == wanted ? "" : message);
     }
 

@@ -43,8 +43,9 @@ class TransactionContextTest {
     void whatIsNoContextIsRefusedInWords(String header, String why) {
         String text = header.replace("ID", ID).replace("ZEROS", "0".repeat(56));
         assertThatThrownBy(() -> TransactionContext.parse(text))
-                .isInstanceOfSatisfying(JoinRefusedException.class, refused -> assertThat(refused.kind())
-                        .isEqualTo(JoinRefusedException.Kind.MALFORMED))
+                .isInstanceOfSatisfying(
+                        JoinRefusedException.class,
+                        refused -> assertThat(refused.kind()).isEqualTo(JoinRefusedException.Kind.MALFORMED))
                 .hasMessageContaining("the header nemcon-tx can't be read")
                 .hasMessageContaining(why);
     }

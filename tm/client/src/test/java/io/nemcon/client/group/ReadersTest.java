@@ -39,8 +39,9 @@ class ReadersTest {
                 Host.real(),
                 new RemoteGroupConfig("test", List.of(leader.endpoint()), LONG, LONG, LONG, List.of(near.endpoint())),
                 new WireLines("test", WireSecurity.none(), WireLimits.defaults()));
-        Awaitility.await().atMost(LONG).until(() -> group.nodes().lines().stream()
-                .allMatch(NodeConnection::isUp));
+        Awaitility.await()
+                .atMost(LONG)
+                .until(() -> group.nodes().lines().stream().allMatch(NodeConnection::isUp));
     }
 
     @AfterEach

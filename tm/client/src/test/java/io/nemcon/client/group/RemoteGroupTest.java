@@ -218,9 +218,11 @@ class RemoteGroupTest {
     private RemoteGroup connected(Duration timeout, FakeNode node) {
         RemoteGroup group = group(timeout, node.endpoint());
         node.leads();
-        Awaitility.await().atMost(LONG).until(() -> group.query(new Query.Status())
-                .handle((answer, failure) -> answer != null)
-                .get());
+        Awaitility.await()
+                .atMost(LONG)
+                .until(() -> group.query(new Query.Status())
+                        .handle((answer, failure) -> answer != null)
+                        .get());
         return group;
     }
 
@@ -266,8 +268,9 @@ class RemoteGroupTest {
                 endpoint);
 
         assertFails(group.propose(OPEN), Knowledge.NOT_DONE, "no answer within 2 s", "does not lead");
-        assertThat(deadlines).hasSizeGreaterThan(1).allSatisfy(deadline -> assertThat(deadline)
-                .isGreaterThanOrEqualTo(Duration.ofMillis(200)));
+        assertThat(deadlines)
+                .hasSizeGreaterThan(1)
+                .allSatisfy(deadline -> assertThat(deadline).isGreaterThanOrEqualTo(Duration.ofMillis(200)));
     }
 
     @Test

@@ -139,8 +139,9 @@ class PropagatingHttpClientTest {
             HttpResponse<String> answer = client.send(within, BodyHandlers.ofString());
             assertThat(answer.body()).isEqualTo(method + " [" + CONTEXT + "]");
             assertThat(answer.uri().getPath()).isEqualTo("/ours");
-            assertThat(answer.previousResponse()).hasValueSatisfying(previous -> assertThat(previous.statusCode())
-                    .isEqualTo(Integer.parseInt(kind)));
+            assertThat(answer.previousResponse())
+                    .hasValueSatisfying(
+                            previous -> assertThat(previous.statusCode()).isEqualTo(Integer.parseInt(kind)));
         }
     }
 

@@ -24,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests many concurrent calls to one service, which join transactions on pooled and on virtual threads. */
 class JoinedThreadsTest {
 
-    private static final int FIRST_JDK_WITH_VIRTUAL_THREADS = 21;
     private static final int CALLS = 48;
 
     @TempDir
@@ -71,14 +69,7 @@ class JoinedThreadsTest {
 
     @Test
     void virtualThreadsJoinAndLeaveTransactionsLikePlatformThreads() throws Exception {
-        if (Runtime.version().feature() < FIRST_JDK_WITH_VIRTUAL_THREADS) {
-            String reason = "no virtual threads in Java " + Runtime.version().feature()
-                    + ": run with -Dtest.jdk of a JDK " + FIRST_JDK_WITH_VIRTUAL_THREADS + " or newer";
-            System.out.println(getClass().getSimpleName() + " skips a test: " + reason);
-            Assumptions.abort(reason);
-        }
-        runCallsOfTwoTransactions((ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null));
+        runCallsOfTwoTransactions(Executors.newVirtualThreadPerTaskExecutor());
     }
 
     /**

@@ -536,8 +536,9 @@ class JoinedTransactionsTest {
                 "belongs to another group");
         assertJoinRefused(stock, context.withMillisLeft(0), Kind.OVER, "already timed out");
         assertThatThrownBy(() -> stock.propagation().joinRequired(null))
-                .isInstanceOfSatisfying(JoinRefusedException.class, missing -> assertThat(missing.kind())
-                        .isEqualTo(Kind.MISSING));
+                .isInstanceOfSatisfying(
+                        JoinRefusedException.class,
+                        missing -> assertThat(missing.kind()).isEqualTo(Kind.MISSING));
         try (JoinedScope none = stock.propagation().joinIfPresent(" ")) {
             assertThat(none.context()).isNull();
             assertThat(stock.transactionManager().getTransaction()).isNull();
@@ -546,8 +547,9 @@ class JoinedTransactionsTest {
 
     private static void assertJoinRefused(Nemcon process, TransactionContext context, Kind kind, String message) {
         assertThatThrownBy(() -> process.propagation().join(context))
-                .isInstanceOfSatisfying(JoinRefusedException.class, refused -> assertThat(refused.kind())
-                        .isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        JoinRefusedException.class,
+                        refused -> assertThat(refused.kind()).isEqualTo(kind))
                 .hasMessageContaining(message);
     }
 

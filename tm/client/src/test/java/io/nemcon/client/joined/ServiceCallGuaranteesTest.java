@@ -267,8 +267,11 @@ class ServiceCallGuaranteesTest {
         CountDownLatch phaseTwoAwaited = new CountDownLatch(1);
         Nemcon caller = openCallerThatSignalsPhaseTwoWait(phaseTwoAwaited);
         caller.transactionManager().begin();
-        callService(caller, stock, true, scope -> stock.synchronizationRegistry()
-                .registerInterposedSynchronization(new Synchronization() {
+        callService(
+                caller,
+                stock,
+                true,
+                scope -> stock.synchronizationRegistry().registerInterposedSynchronization(new Synchronization() {
                     @Override
                     public void beforeCompletion() {}
 
@@ -617,8 +620,11 @@ class ServiceCallGuaranteesTest {
                     caller.enlister().enlist(SHELF, branchWithCommitMarker());
                     for (Nemcon service : services) {
                         ResourceName own = new ResourceName("shelf-" + services.indexOf(service));
-                        callService(caller, service, true, scope -> service.enlister()
-                                .enlist(own, branchWithCommitMarker()));
+                        callService(
+                                caller,
+                                service,
+                                true,
+                                scope -> service.enlister().enlist(own, branchWithCommitMarker()));
                     }
                     caller.transactionManager().commit();
 

@@ -183,8 +183,9 @@ class CommitTest {
 
         assertThat(reader.calls()).containsExactly("open", "prepare", "release");
         assertThat(writer.calls()).containsExactly("open", "prepare", "commit", "release");
-        assertThat(decideRequests()).singleElement().satisfies(decide -> assertThat(decide.branches())
-                .hasSize(1));
+        assertThat(decideRequests())
+                .singleElement()
+                .satisfies(decide -> assertThat(decide.branches()).hasSize(1));
     }
 
     @Test
@@ -263,9 +264,10 @@ class CommitTest {
         fixture.enlist("orders");
         fixture.enlist(new FakeBranch("stock").onCommit(() -> BranchEnd.unsettled("connection lost")), "stock");
         fixture.manager.commit();
-        Awaitility.await().until(() -> !fixture.group
-                .sentCommands(SessionCommand.Finished.class)
-                .isEmpty());
+        Awaitility.await()
+                .until(() -> !fixture.group
+                        .sentCommands(SessionCommand.Finished.class)
+                        .isEmpty());
 
         assertThat(fixture.group.sentCommands(SessionCommand.Finished.class))
                 .singleElement()
@@ -373,8 +375,9 @@ class CommitTest {
         }
 
         assertThat(committed).hasValue(800);
-        assertThat(all).noneMatch(FakeBranch::wasCalledConcurrently).allMatch(branch -> branch.calls()
-                .contains("commit"));
+        assertThat(all)
+                .noneMatch(FakeBranch::wasCalledConcurrently)
+                .allMatch(branch -> branch.calls().contains("commit"));
         assertThat(fixture.sessions.open()).isZero();
         Awaitility.await().until(() -> fixture.group.unfinishedTransactionCount() == 0);
     }

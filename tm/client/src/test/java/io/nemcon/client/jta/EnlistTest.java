@@ -110,8 +110,9 @@ class EnlistTest {
                 "orders");
         manager.commit();
 
-        assertThat(thrown).singleElement().satisfies(refused -> assertThat(refused)
-                .hasMessageContaining("its commit has begun"));
+        assertThat(thrown)
+                .singleElement()
+                .satisfies(refused -> assertThat(refused).hasMessageContaining("its commit has begun"));
         assertThat(late.calls()).isEmpty();
     }
 

@@ -71,9 +71,10 @@ class HeuristicTest {
 
         assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
         assertThat(orders.calls).doesNotContain("forget"); // An operator must resolve the branch first.
-        Awaitility.await().until(() -> !fixture.group
-                .sentCommands(SessionCommand.Finished.class)
-                .isEmpty());
+        Awaitility.await()
+                .until(() -> !fixture.group
+                        .sentCommands(SessionCommand.Finished.class)
+                        .isEmpty());
         assertThat(fixture.group.unfinishedTransactionCount()).isEqualTo(1); // A recovery agent will open an incident.
         assertThat(afterCompletionStatus(events)).isEqualTo(Status.STATUS_COMMITTED); // The decision was COMMIT.
     }

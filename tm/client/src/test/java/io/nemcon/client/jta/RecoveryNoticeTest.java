@@ -96,9 +96,11 @@ class RecoveryNoticeTest {
                 nemcon.transactionManager().begin();
                 nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("stock", new FakeXa()));
                 nemcon.transactionManager().commit();
-                Awaitility.await().untilAsserted(() -> assertThat(ListedRisks.of(nemcon))
-                        .extracting(Risk::key, Risk::status)
-                        .containsExactly(tuple(RiskKind.RESOURCE_WITHOUT_AGENT.id() + ":stock", Risk.Status.NOTE)));
+                Awaitility.await()
+                        .untilAsserted(() -> assertThat(ListedRisks.of(nemcon))
+                                .extracting(Risk::key, Risk::status)
+                                .containsExactly(
+                                        tuple(RiskKind.RESOURCE_WITHOUT_AGENT.id() + ":stock", Risk.Status.NOTE)));
             }
         }
     }

@@ -127,8 +127,9 @@ class TimeoutTest {
         transaction.registerSynchronization(new RecordingSynchronization("t", events));
 
         assertThatThrownBy(manager::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, exception -> assertThat(exception.reason())
-                        .isEqualTo(Reason.TIMEOUT));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        exception -> assertThat(exception.reason()).isEqualTo(Reason.TIMEOUT));
         assertThat(orders.calls()).contains("cancel", "rollback").doesNotContain("commitOnePhase");
         assertThat(events).containsExactly("s before", "s goes on", "s after 4", "t after 4");
         assertThat(manager.getTransaction()).isNull();
@@ -240,9 +241,9 @@ class TimeoutTest {
         manager.begin();
         NemconTransaction transaction = fixture.currentTransaction();
         FakeBranch orders = fixture.enlist("orders");
-        transaction.registerSynchronization(
-                new RecordingSynchronization("s", new ArrayList<>()).onBeforeCompletion(() -> Awaitility.await()
-                        .until(() -> transaction.getStatus() != Status.STATUS_ACTIVE)));
+        transaction.registerSynchronization(new RecordingSynchronization("s", new ArrayList<>())
+                .onBeforeCompletion(
+                        () -> Awaitility.await().until(() -> transaction.getStatus() != Status.STATUS_ACTIVE)));
 
         assertThatThrownBy(manager::commit)
                 .isInstanceOf(RollbackException.class)

@@ -21,39 +21,21 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests transactions on virtual threads, if the JDK supports them. */
+/** Tests transactions on virtual threads. */
 class VirtualThreadTest {
 
-    private static final int FIRST_JDK_WITH_VIRTUAL_THREADS = 21;
     private static final int THREADS = 64;
 
     private final JtaFixture fixture = new JtaFixture();
     private final NemconTransactionManager manager = fixture.manager;
-    private ExecutorService threads;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     @AfterEach
     void close() {
-        if (threads != null) {
-            threads.shutdownNow();
-        }
+        threads.shutdownNow();
         fixture.close();
-    }
-
-    /** Uses reflection, because this class is compiled for Java 17. */
-    @BeforeEach
-    void createVirtualThreadExecutorOrSkip() throws Exception {
-        if (Runtime.version().feature() < FIRST_JDK_WITH_VIRTUAL_THREADS) {
-            String reason = "no virtual threads in Java " + Runtime.version().feature()
-                    + ": run with -Dtest.jdk of a JDK " + FIRST_JDK_WITH_VIRTUAL_THREADS + " or newer";
-            System.out.println(getClass().getSimpleName() + " is skipped: " + reason);
-            Assumptions.abort(reason);
-        }
-        threads = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
     }
 
     private List<Future<Object>> submitToAllThreads(Callable<Object> work) {

@@ -147,8 +147,9 @@ class XaBranchTest {
         fixture.manager.commit();
 
         assertThat(orders.calls).containsExactly("start", "end", "prepare");
-        assertThat(decideRequests()).singleElement().satisfies(decide -> assertThat(decide.branches())
-                .hasSize(1));
+        assertThat(decideRequests())
+                .singleElement()
+                .satisfies(decide -> assertThat(decide.branches()).hasSize(1));
     }
 
     @Test
@@ -180,9 +181,10 @@ class XaBranchTest {
     }
 
     private void assertOnlyOneBranchReportedFinished() {
-        Awaitility.await().until(() -> !fixture.group
-                .sentCommands(SessionCommand.Finished.class)
-                .isEmpty());
+        Awaitility.await()
+                .until(() -> !fixture.group
+                        .sentCommands(SessionCommand.Finished.class)
+                        .isEmpty());
         assertThat(fixture.group.sentCommands(SessionCommand.Finished.class))
                 .singleElement()
                 .satisfies(report -> assertThat(report.branches()).hasSize(1));

@@ -49,8 +49,9 @@ class XaEnlistTest {
         for (FakeXa resource : List.of(orders, joins, refuses)) {
             assertThat(fixture.manager.getTransaction().enlistResource(resource))
                     .isTrue();
-            assertThat(resource.receivedTimeoutsSeconds).singleElement().satisfies(seconds -> assertThat(seconds)
-                    .isBetween(1, 40));
+            assertThat(resource.receivedTimeoutsSeconds)
+                    .singleElement()
+                    .satisfies(seconds -> assertThat(seconds).isBetween(1, 40));
         }
         assertThat(joins.calls).contains("join");
         fixture.manager.commit();

@@ -97,9 +97,10 @@ class XaErrorCodeTest {
         }
 
         assertThat(orders.preparedXids).isEmpty();
-        Awaitility.await().until(() -> !fixture.group
-                .sentCommands(SessionCommand.Finished.class)
-                .isEmpty());
+        Awaitility.await()
+                .until(() -> !fixture.group
+                        .sentCommands(SessionCommand.Finished.class)
+                        .isEmpty());
         assertThat(fixture.group.unfinishedTransactionCount())
                 .as("without a commit marker the commit cannot be proved, so it is left to recovery")
                 .isEqualTo(failure.takesEffect() ? 1 : 0);

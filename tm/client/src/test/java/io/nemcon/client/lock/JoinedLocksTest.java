@@ -170,8 +170,9 @@ class JoinedLocksTest {
                 .join();
 
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, failed -> assertThat(failed.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        failed -> assertThat(failed.reason()).isEqualTo(Reason.LOCK_LOST));
         assertThat(group.locks()).isEmpty();
     }
 

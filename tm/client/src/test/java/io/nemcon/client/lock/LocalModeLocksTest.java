@@ -126,8 +126,9 @@ class LocalModeLocksTest {
         group.expire("one");
 
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, told -> assertThat(told.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        told -> assertThat(told.reason()).isEqualTo(Reason.LOCK_LOST));
         assertThat(orders.calls()).contains("rollback").doesNotContain("decide");
     }
 

@@ -103,8 +103,9 @@ class LockThenCommitTest {
 
     private void assertLockLost() {
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, told -> assertThat(told.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        told -> assertThat(told.reason()).isEqualTo(Reason.LOCK_LOST));
     }
 
     @Test
@@ -228,8 +229,9 @@ class LockThenCommitTest {
         tx.setTransactionTimeout(1);
         tx.begin();
         assertThatThrownBy(() -> tx.lock("account"))
-                .isInstanceOfSatisfying(LockException.class, told -> assertThat(told.kind())
-                        .isEqualTo(LockException.Kind.TRANSACTION_OVER));
+                .isInstanceOfSatisfying(
+                        LockException.class,
+                        told -> assertThat(told.kind()).isEqualTo(LockException.Kind.TRANSACTION_OVER));
         tx.rollback();
         assertThatThrownBy(() -> tx.lock("account")).isInstanceOf(IllegalStateException.class);
         await().untilAsserted(() -> assertThat(group.waiting("account")).isZero());
@@ -241,8 +243,9 @@ class LockThenCommitTest {
         tx.begin();
         group.expire("one");
         assertThatThrownBy(() -> tx.lock("account"))
-                .isInstanceOfSatisfying(LockException.class, told -> assertThat(told.kind())
-                        .isEqualTo(LockException.Kind.TRANSACTION_OVER))
+                .isInstanceOfSatisfying(
+                        LockException.class,
+                        told -> assertThat(told.kind()).isEqualTo(LockException.Kind.TRANSACTION_OVER))
                 .hasMessageContaining("has ended");
         tx.rollback();
     }

@@ -65,8 +65,9 @@ class TimedLockTest {
 
     private void assertCommitIsRefused() {
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.LOCK_LOST));
         assertThat(orders.calls()).doesNotContain("commit", "commitOnePhase");
     }
 

@@ -183,8 +183,9 @@ class UnlockBeforeEndTest {
         group.expire("one");
         awaitFree(ofOther("item"));
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, told -> assertThat(told.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        told -> assertThat(told.reason()).isEqualTo(Reason.LOCK_LOST));
     }
 
     @Test

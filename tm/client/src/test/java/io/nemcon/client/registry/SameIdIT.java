@@ -114,9 +114,10 @@ class SameIdIT {
             outside.propose(new Command.EndSession(session("older"), EndReason.CLOSED, 0))
                     .get(20, TimeUnit.SECONDS);
         }
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(List.of(first, second))
-                .extracting(OwnInstance::isRegistered)
-                .containsExactly(true, false));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(List.of(first, second))
+                        .extracting(OwnInstance::isRegistered)
+                        .containsExactly(true, false));
         assertThat(owner("orders")).isEqualTo(session("older"));
     }
 

@@ -80,8 +80,9 @@ class SessionsTest {
         group.treatNextRequests(Command.OpenSession.class, Delivery.ANSWER_LOST, 2);
         Sessions sessions = open();
 
-        assertThat(group.sessions()).singleElement().matches(info -> info.session()
-                .equals(sessions.id()));
+        assertThat(group.sessions())
+                .singleElement()
+                .matches(info -> info.session().equals(sessions.id()));
         assertThat(group.sentCommands(Command.OpenSession.class)).hasSize(4);
         assertThat(group.sentCommands(Command.OpenSession.class).stream().distinct())
                 .hasSize(1);

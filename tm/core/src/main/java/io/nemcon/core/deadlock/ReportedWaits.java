@@ -51,8 +51,9 @@ final class ReportedWaits {
                 byTransaction
                         .computeIfAbsent(part.gtrid(), first -> new ArrayList<>())
                         .add(entry);
-                part.holds().forEach(held -> byHolder.computeIfAbsent(held, first -> new ArrayList<>())
-                        .add(entry));
+                part.holds()
+                        .forEach(held -> byHolder.computeIfAbsent(held, first -> new ArrayList<>())
+                                .add(entry));
             }
         }
         if (!entries.isEmpty()) {

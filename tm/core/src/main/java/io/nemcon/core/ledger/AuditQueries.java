@@ -73,11 +73,10 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
 
     @Override
     public Words declareRestore(OperatorCommand.DeclareRestore command) {
-        String outcome =
-                switch (command.scope()) {
-                    case ONLY_THIS_DATABASE -> "only this database was restored: its held branches are committed";
-                    case SEVERAL_DATABASES -> "several databases were restored: operators decide the held branches";
-                };
+        String outcome = switch (command.scope()) {
+            case ONLY_THIS_DATABASE -> "only this database was restored: its held branches are committed";
+            case SEVERAL_DATABASES -> "several databases were restored: operators decide the held branches";
+        };
         return new Words("incident restored", String.valueOf(command.incident()), true, outcome);
     }
 

@@ -177,8 +177,9 @@ public final class LedgerSnapshot {
             out.writeVar(ledger.version);
         }
         if (databases) {
-            ledger.resources.all().forEach(resource -> out.writeString(resource.database)
-                    .writeString(resource.databaseBy));
+            ledger.resources
+                    .all()
+                    .forEach(resource -> out.writeString(resource.database).writeString(resource.databaseBy));
         }
         if (announcements) {
             out.writeVar(ledger.announcements.size());

@@ -45,12 +45,16 @@ final class OperatorRows {
 
     static void writeDetail(ByteWriter out, TransactionDetail detail) {
         writeTransaction(out, detail.info());
-        AnswerCodec.writeList(out, detail.left(), (to, branch) -> to.writeString(
-                        branch.resource().value())
-                .writeInt(branch.number())
-                .writeString(branch.witness().evidence()));
         AnswerCodec.writeList(
-                out, detail.joined(), (to, one) -> to.writeVar(one.session().index())
+                out,
+                detail.left(),
+                (to, branch) -> to.writeString(branch.resource().value())
+                        .writeInt(branch.number())
+                        .writeString(branch.witness().evidence()));
+        AnswerCodec.writeList(
+                out,
+                detail.joined(),
+                (to, one) -> to.writeVar(one.session().index())
                         .writeString(one.name())
                         .writeBoolean(one.alive()));
         Resolution resolution = detail.resolution();

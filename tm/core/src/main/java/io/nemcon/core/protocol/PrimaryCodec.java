@@ -29,9 +29,11 @@ final class PrimaryCodec {
             AnswerCodec.writeList(out, counters.ofEndedSessions(), (to, counter) -> counter.writeTo(to));
             out.writeVar(counters.lastCrashIndex());
         } else if (answer instanceof PrimaryAnswer.Aliases found) {
-            AnswerCodec.writeList(out.writeByte(ALIASES), found.aliases(), (to, alias) -> to.writeString(
-                            alias.recovered().value())
-                    .writeString(alias.other().value()));
+            AnswerCodec.writeList(
+                    out.writeByte(ALIASES),
+                    found.aliases(),
+                    (to, alias) -> to.writeString(alias.recovered().value())
+                            .writeString(alias.other().value()));
         }
     }
 

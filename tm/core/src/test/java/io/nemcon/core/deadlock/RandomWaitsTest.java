@@ -141,9 +141,10 @@ class RandomWaitsTest {
         private void deliver(int process, WaitNotice notice) {
             if (!isLost()) {
                 rounds[process] = notice.round();
-                notice.victims().forEach(victim -> List.copyOf(open).stream()
-                        .filter(one -> one.gtrid.equals(victim.gtrid()))
-                        .forEach(this::end));
+                notice.victims()
+                        .forEach(victim -> List.copyOf(open).stream()
+                                .filter(one -> one.gtrid.equals(victim.gtrid()))
+                                .forEach(this::end));
             }
         }
 

@@ -379,8 +379,10 @@ class HeldBranchesTest {
     }
 
     private static void assertRefused(Result result, String... words) {
-        assertThat(result).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.why())
-                .contains(words));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.why()).contains(words));
     }
 
     private Result request(SessionCommand body) {

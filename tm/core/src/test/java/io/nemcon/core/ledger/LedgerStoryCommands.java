@@ -61,18 +61,16 @@ final class LedgerStoryCommands {
 
     /** {@code operator ann rolls-back app.1 nobody knows it} or {@code operator ann closes 4096 repaired by hand} */
     Command.FromOperator operator(StoryLine line) {
-        OperatorCommand body =
-                switch (line.at(2)) {
-                    case "commits" -> new OperatorCommand.Resolve(cast.gtrid(line.at(3)), Decision.COMMIT);
-                    case "rolls-back" -> new OperatorCommand.Resolve(cast.gtrid(line.at(3)), Decision.ABORT);
-                    case "frees" ->
-                        new OperatorCommand.ReleaseLock(
-                                new LockName(line.at(3)), line.number("through", Long.MAX_VALUE));
-                    case "removes" -> new OperatorCommand.RemoveResource(new ResourceName(line.at(3)), false);
-                    case "removes-settled" -> new OperatorCommand.RemoveResource(new ResourceName(line.at(3)), true);
-                    case "closes" -> new OperatorCommand.CloseIncident(Long.parseLong(line.at(3)));
-                    default -> throw line.unknown();
-                };
+        OperatorCommand body = switch (line.at(2)) {
+            case "commits" -> new OperatorCommand.Resolve(cast.gtrid(line.at(3)), Decision.COMMIT);
+            case "rolls-back" -> new OperatorCommand.Resolve(cast.gtrid(line.at(3)), Decision.ABORT);
+            case "frees" ->
+                new OperatorCommand.ReleaseLock(new LockName(line.at(3)), line.number("through", Long.MAX_VALUE));
+            case "removes" -> new OperatorCommand.RemoveResource(new ResourceName(line.at(3)), false);
+            case "removes-settled" -> new OperatorCommand.RemoveResource(new ResourceName(line.at(3)), true);
+            case "closes" -> new OperatorCommand.CloseIncident(Long.parseLong(line.at(3)));
+            default -> throw line.unknown();
+        };
         return new Command.FromOperator(line.at(1), line.textFrom(4), body);
     }
 

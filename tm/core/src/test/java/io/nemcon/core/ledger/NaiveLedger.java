@@ -597,12 +597,11 @@ final class NaiveLedger
                 .toList();
         boolean notYetOpened =
                 gtrid.incarnation() == incarnation && gtrid.session().index() / Ledger.IDS_PER_ENTRY >= index;
-        boolean mayBe =
-                switch (outcome(gtrid)) {
-                    case COMMITTED, ABORTED -> false;
-                    case PENDING -> !commit;
-                    case FORGOTTEN -> gtrid.group().equals(group) && !branches.isEmpty() && !notYetOpened;
-                };
+        boolean mayBe = switch (outcome(gtrid)) {
+            case COMMITTED, ABORTED -> false;
+            case PENDING -> !commit;
+            case FORGOTTEN -> gtrid.group().equals(group) && !branches.isEmpty() && !notYetOpened;
+        };
         if (!mayBe) {
             return REFUSED;
         }
@@ -652,9 +651,10 @@ final class NaiveLedger
         List<Answer.IncidentInfo> open = incidents.stream()
                 .filter(incident -> incident.resource().equals(resource))
                 .toList();
-        boolean used = clients.values().stream().filter(client -> !client.ended).anyMatch(client -> agentNumbers
-                .getOrDefault(client.id, Map.of())
-                .containsKey(resource));
+        boolean used = clients.values().stream()
+                .filter(client -> !client.ended)
+                .anyMatch(
+                        client -> agentNumbers.getOrDefault(client.id, Map.of()).containsKey(resource));
         boolean left = !unfinished(resource).isEmpty()
                 || open.stream().anyMatch(incident -> !incident.branch().isEmpty());
         if (used || left && !command.settled()) {

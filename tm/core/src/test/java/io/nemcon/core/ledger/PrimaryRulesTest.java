@@ -129,8 +129,9 @@ class PrimaryRulesTest {
         found(production, FIRST, CLAIM);
 
         assertThat(servers().isRefused(FIRST)).isTrue();
-        assertThat(openIncidents()).singleElement().satisfies(incident -> assertThat(incident.evidence())
-                .contains(FIRST, SECOND, "resource bind"));
+        assertThat(openIncidents())
+                .singleElement()
+                .satisfies(incident -> assertThat(incident.evidence()).contains(FIRST, SECOND, "resource bind"));
     }
 
     @Test

@@ -68,15 +68,17 @@ class SetBackTest {
 
         assertThat(standing(ORDERS)).isEqualTo(new Answer.Standing(1000, incident));
         assertThat(decide(2, Decision.COMMIT, ORDERS, "960"))
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.why())
-                        .contains("orders is suspended by incident " + incident));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.why()).contains("orders is suspended by incident " + incident));
         assertThat(decide(2, Decision.ABORT, ORDERS, "960"))
                 .isEqualTo(new Result.Decided(Outcome.ABORTED, Reason.APPLICATION));
         assertThat(decide(3, Decision.COMMIT, STOCK, "5")).as("elsewhere").isInstanceOf(Result.Decided.class);
         assertThat(decide(1, Decision.COMMIT, ORDERS, "1000"))
                 .as("decided before")
-                .isInstanceOfSatisfying(Result.Decided.class, decided -> assertThat(decided.outcome())
-                        .isEqualTo(Outcome.COMMITTED));
+                .isInstanceOfSatisfying(
+                        Result.Decided.class,
+                        decided -> assertThat(decided.outcome()).isEqualTo(Outcome.COMMITTED));
 
         apply(new Command.FromOperator(
                 "ann", "the lost ones were done again", new OperatorCommand.CloseIncident(incident)));
@@ -98,8 +100,9 @@ class SetBackTest {
 
         assertThat(apply(request(committedThere(2, "960")))).isEqualTo(new Result.Suspended(ORDERS));
         assertThat(apply(request(decidesThere)))
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.why())
-                        .contains("orders is suspended by incident " + incident));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.why()).contains("orders is suspended by incident " + incident));
     }
 
     private DeciderCommand committedThere(long sequence, String witness) {

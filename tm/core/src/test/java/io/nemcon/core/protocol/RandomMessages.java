@@ -55,16 +55,15 @@ final class RandomMessages {
     }
 
     private Command.FromOperator operatorCommand() {
-        OperatorCommand body =
-                switch (random.nextInt(7)) {
-                    case 6 -> new OperatorCommand.BindResource(resource(), number());
-                    case 5 -> new OperatorCommand.DeclareRestore(number(), any(RestoreScope.values()));
-                    case 4 -> new OperatorCommand.Note("x" + text(49), text(300), random.nextBoolean(), text(500));
-                    case 0 -> new OperatorCommand.Resolve(gtrid(), any(Decision.values()));
-                    case 1 -> new OperatorCommand.ReleaseLock(lock(), number());
-                    case 2 -> new OperatorCommand.RemoveResource(resource(), random.nextBoolean());
-                    default -> new OperatorCommand.CloseIncident(number());
-                };
+        OperatorCommand body = switch (random.nextInt(7)) {
+            case 6 -> new OperatorCommand.BindResource(resource(), number());
+            case 5 -> new OperatorCommand.DeclareRestore(number(), any(RestoreScope.values()));
+            case 4 -> new OperatorCommand.Note("x" + text(49), text(300), random.nextBoolean(), text(500));
+            case 0 -> new OperatorCommand.Resolve(gtrid(), any(Decision.values()));
+            case 1 -> new OperatorCommand.ReleaseLock(lock(), number());
+            case 2 -> new OperatorCommand.RemoveResource(resource(), random.nextBoolean());
+            default -> new OperatorCommand.CloseIncident(number());
+        };
         return new Command.FromOperator(line(100), line(500), body);
     }
 

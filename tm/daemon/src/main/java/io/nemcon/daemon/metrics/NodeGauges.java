@@ -43,8 +43,11 @@ final class NodeGauges {
     }
 
     private void addLog(Meters meters) {
-        meters.gauge("raft.term", "", "Current Raft term of this node", () -> node.state()
-                .term());
+        meters.gauge(
+                "raft.term",
+                "",
+                "Current Raft term of this node",
+                () -> node.state().term());
         meters.gauge(
                 "raft.leader",
                 "",

@@ -102,10 +102,16 @@ public final class NodeMeters implements NodeMetrics {
 
     /** Adds the meters of the node's memory budget. */
     public void measure(StateBudget budget) {
-        meters.gauge("state.size", "bytes", "Estimated memory of the replicated state", () -> budget.status()
-                .usedBytes());
-        meters.gauge("state.budget", "bytes", "Memory budget for the replicated state", () -> budget.status()
-                .budgetBytes());
+        meters.gauge(
+                "state.size",
+                "bytes",
+                "Estimated memory of the replicated state",
+                () -> budget.status().usedBytes());
+        meters.gauge(
+                "state.budget",
+                "bytes",
+                "Memory budget for the replicated state",
+                () -> budget.status().budgetBytes());
         meters.gauge(
                 "state.used.ratio",
                 "",

@@ -14,12 +14,21 @@ final class TreeGauges {
         meters.gauge("zookeeper.failed", "", "1 if the tree has stopped on this node", () -> tree.hasFailed() ? 1 : 0);
         meters.gauge(
                 "zookeeper.nodes", "", "Nodes of the tree", () -> tree.figures().nodes());
-        meters.gauge("zookeeper.ephemeral.nodes", "", "Ephemeral nodes of the tree", () -> tree.figures()
-                .ephemeralNodes());
-        meters.gauge("zookeeper.sessions", "", "ZooKeeper sessions in the group", () -> tree.figures()
-                .sessions());
-        meters.gauge("zookeeper.size", "bytes", "Estimated memory of the tree", () -> tree.figures()
-                .bytes());
+        meters.gauge(
+                "zookeeper.ephemeral.nodes",
+                "",
+                "Ephemeral nodes of the tree",
+                () -> tree.figures().ephemeralNodes());
+        meters.gauge(
+                "zookeeper.sessions",
+                "",
+                "ZooKeeper sessions in the group",
+                () -> tree.figures().sessions());
+        meters.gauge(
+                "zookeeper.size",
+                "bytes",
+                "Estimated memory of the tree",
+                () -> tree.figures().bytes());
         meters.gauge("zookeeper.size.limit", "bytes", "Size at which the tree takes no more", tree::bytesMax);
         if (port != null) {
             meters.gauge("zookeeper.connections", "", "Connections to this node's ZooKeeper port", port::connections);

@@ -58,8 +58,9 @@ class ApplicationsListTest {
         Nemcon shop = Nemcon.open(config);
         try (shop) {
             await().atMost(SharedNode.TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(named("web shop")).singleElement().satisfies(row -> {
+                    .untilAsserted(() -> assertThat(named("web shop"))
+                            .singleElement()
+                            .satisfies(row -> {
                                 assertThat(row.host()).isEqualTo("127.0.0.1");
                                 assertThat(row.credential()).isEqualTo("shop");
                                 assertThat(row.version()).matches("\\d+\\.\\d+\\.\\d+(-\\w+)?");
@@ -119,8 +120,9 @@ class ApplicationsListTest {
             risks.report(RiskKind.UNFORCED_COMMITS, "orders", "fsync is off");
 
             await().atMost(SharedNode.TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(named("crawler")).singleElement().satisfies(row -> {
+                    .untilAsserted(() -> assertThat(named("crawler"))
+                            .singleElement()
+                            .satisfies(row -> {
                                 assertThat(row.risksOmitted()).isEqualTo(30);
                                 assertThat(row.risks())
                                         .hasSize(20)

@@ -126,10 +126,11 @@ class HttpRolesTest {
     void theAuditHasTheCredentialOfWhoeverHasLoggedIn() throws Exception {
         send(request("operator", "POST", API + "/leader", "{\"who\":\"mallory\",\"why\":\"a test\"}"));
 
-        await().atMost(SharedNode.TIMEOUT).untilAsserted(() -> assertThat(
-                        send(request("reader", "GET", API + "/audit", "")).body())
-                .contains("\"operator (anna)\"")
-                .doesNotContain("mallory"));
+        await().atMost(SharedNode.TIMEOUT)
+                .untilAsserted(() -> assertThat(send(request("reader", "GET", API + "/audit", ""))
+                                .body())
+                        .contains("\"operator (anna)\"")
+                        .doesNotContain("mallory"));
     }
 
     private static BufferedReader events(HttpRequest.Builder request) throws Exception {

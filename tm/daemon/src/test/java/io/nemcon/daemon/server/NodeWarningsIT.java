@@ -114,13 +114,15 @@ class NodeWarningsIT {
         Files.write(store, Files.readAllBytes(trust));
 
         try (GroupClient client = new GroupClient(List.of(node.address()), node.security(), TIMEOUT)) {
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(problemsSeenBy(client))
-                    .extracting(Problem::rule)
-                    .containsExactly(Rule.CERTIFICATE_EXPIRING));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(problemsSeenBy(client))
+                            .extracting(Problem::rule)
+                            .containsExactly(Rule.CERTIFICATE_EXPIRING));
         }
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(get(node, "/api/v1/problems"))
-                .containsOnlyOnce("CERTIFICATE_EXPIRING")
-                .doesNotContain("CERTIFICATE_INVALID", "NO_LEADER"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(get(node, "/api/v1/problems"))
+                        .containsOnlyOnce("CERTIFICATE_EXPIRING")
+                        .doesNotContain("CERTIFICATE_INVALID", "NO_LEADER"));
         String metrics = get(node, "/metrics");
         assertThat(metrics).containsPattern("nemcon_certificate_expiring\\{file=\".*node.p12.* 1");
         double expires = metrics.lines()
@@ -148,12 +150,13 @@ class NodeWarningsIT {
                 "security.trust=" + folder.resolve("ca.p12"));
 
         try (GroupClient client = new GroupClient(List.of(node.address()), node.security(), TIMEOUT)) {
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(new HealthCheck(client)
-                            .ofGroup(GroupNodes.ask(client, List.of(), Duration.ofSeconds(1)))
-                            .problems())
-                    .allSatisfy(problem -> assertThat(problem.advice()).contains("Do not restart"))
-                    .extracting(Problem::rule)
-                    .containsOnly(Rule.NO_LEADER, Rule.CERTIFICATE_INVALID));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(new HealthCheck(client)
+                                    .ofGroup(GroupNodes.ask(client, List.of(), Duration.ofSeconds(1)))
+                                    .problems())
+                            .allSatisfy(problem -> assertThat(problem.advice()).contains("Do not restart"))
+                            .extracting(Problem::rule)
+                            .containsOnly(Rule.NO_LEADER, Rule.CERTIFICATE_INVALID));
         }
     }
 
@@ -174,9 +177,10 @@ class NodeWarningsIT {
             client.members(
                     new MemberRequest(MemberRequest.Verb.REMOVE, configs.get(2).address(), false, "me", "test"));
 
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(problemsSeenBy(client))
-                    .extracting(Problem::rule)
-                    .containsExactly(Rule.TWO_VOTERS));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(problemsSeenBy(client))
+                            .extracting(Problem::rule)
+                            .containsExactly(Rule.TWO_VOTERS));
         }
     }
 }

@@ -41,8 +41,12 @@ class OlderClientsTest {
     void anOlderClientGetsNoSession(SessionKind kind) throws Exception {
         Result result = node.propose("shop", new Command.OpenSession(1, 2, kind, "shop", 600_000));
 
-        assertThat(result).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.why())
-                .contains("older than dbe6365", "stop all nodes, agents and applications, upgrade them"));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.why())
+                                .contains(
+                                        "older than dbe6365", "stop all nodes, agents and applications, upgrade them"));
     }
 
     @Test

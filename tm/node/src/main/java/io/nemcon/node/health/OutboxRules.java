@@ -34,12 +34,11 @@ public final class OutboxRules {
     private static Problem problem(OutboxProblem reported, long nowMs) {
         String name = reported.resource().value();
         Rule rule = ruleOf(reported);
-        String summary =
-                switch (rule) {
-                    case OUTBOX_NOT_DELIVERED -> "A process is not allowed to deliver the outbox of " + name;
-                    case OUTBOX_BEHIND -> "The outbox of " + name + " is behind";
-                    default -> "Messages in the outbox of " + name + " are not being delivered";
-                };
+        String summary = switch (rule) {
+            case OUTBOX_NOT_DELIVERED -> "A process is not allowed to deliver the outbox of " + name;
+            case OUTBOX_BEHIND -> "The outbox of " + name + " is behind";
+            default -> "Messages in the outbox of " + name + " are not being delivered";
+        };
         return new Problem(
                 rule,
                 name,

@@ -87,8 +87,9 @@ final class Catalog implements RegistryView.Listener {
         service.index = Math.max(service.index, index);
         changed.add(key);
         Map<String, Set<String>> tags = new TreeMap<>();
-        service.entries().forEach(entry -> tags.computeIfAbsent(entry.instance().service(), first -> new TreeSet<>())
-                .addAll(entry.instance().tags()));
+        service.entries()
+                .forEach(entry -> tags.computeIfAbsent(entry.instance().service(), first -> new TreeSet<>())
+                        .addAll(entry.instance().tags()));
         service.tags = tags;
         // As in Consul, also if the names and tags stay the same: clients take a new index for the sign of a
         // deployment.
@@ -145,8 +146,9 @@ final class Catalog implements RegistryView.Listener {
         return checksByState.computeIfAbsent(state, first -> {
             Map<String, Json> ofNodes = new TreeMap<>();
             entries()
-                    .forEach(entry -> ofNodes.computeIfAbsent(entry.instance().caller(), node -> entry.checkOfNode()
-                            .with("ModifyIndex", namesIndex)));
+                    .forEach(entry -> ofNodes.computeIfAbsent(
+                            entry.instance().caller(),
+                            node -> entry.checkOfNode().with("ModifyIndex", namesIndex)));
             return Body.json(Json.write(
                     Stream.concat(ofNodes.values().stream(), entries().flatMap(entry -> entry.checks().stream()))
                             .filter(check -> state.equals("any") || state.equals(check.text("Status")))

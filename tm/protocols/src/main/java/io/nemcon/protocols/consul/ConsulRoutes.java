@@ -189,8 +189,9 @@ public final class ConsulRoutes implements Routes {
     }
 
     private static Stream<Json> rows(List<Entry> entries, ServiceQuery query) {
-        Stream<Entry> tagged = entries.stream().filter(entry -> query.tags().stream()
-                .allMatch(tag -> entry.instance().tags().stream().anyMatch(tag::equalsIgnoreCase)));
+        Stream<Entry> tagged = entries.stream()
+                .filter(entry -> query.tags().stream()
+                        .allMatch(tag -> entry.instance().tags().stream().anyMatch(tag::equalsIgnoreCase)));
         return query.action().equals("catalog/service")
                 ? tagged.map(Entry::catalogService)
                 : tagged.filter(entry -> !query.passing() || entry.isPassing()).map(Entry::health);

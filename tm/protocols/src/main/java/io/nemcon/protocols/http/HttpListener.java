@@ -119,8 +119,13 @@ public final class HttpListener {
                 HttpLimits.OPERATOR_IDLE_TIMEOUT);
         Limits limits = new Limits("headerBytesMax", HttpLimits.OPERATOR_HEADER_BYTES_MAX, bodyBytesMax);
         try {
-            return new HttpListener(loop, listen, tls, connections, limits, channel -> channel.config()
-                    .setAllowHalfClosure(true));
+            return new HttpListener(
+                    loop,
+                    listen,
+                    tls,
+                    connections,
+                    limits,
+                    channel -> channel.config().setAllowHalfClosure(true));
         } catch (IOException cannotListen) {
             stop(loop);
             throw cannotListen;

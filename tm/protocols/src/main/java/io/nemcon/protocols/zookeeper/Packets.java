@@ -43,13 +43,12 @@ final class Packets {
     }
 
     void addNotification(long zxid, Change change) {
-        int type =
-                switch (change.type()) {
-                    case CREATED -> 1;
-                    case DELETED -> 2;
-                    case DATA_CHANGED -> 3;
-                    case CHILDREN_CHANGED -> 4;
-                };
+        int type = switch (change.type()) {
+            case CREATED -> 1;
+            case DELETED -> 2;
+            case DATA_CHANGED -> 3;
+            case CHILDREN_CHANGED -> 4;
+        };
         addReply(NOTIFICATION_XID, zxid, Reply.of(new WatcherEvent(type, SYNC_CONNECTED, change.path())));
     }
 

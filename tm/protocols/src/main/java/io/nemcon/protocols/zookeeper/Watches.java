@@ -152,12 +152,11 @@ final class Watches<C> {
         if (byPath.isEmpty()) {
             return Set.of();
         }
-        int kinds =
-                switch (change.type()) {
-                    case CREATED, DATA_CHANGED -> DATA | PERSISTENT | RECURSIVE;
-                    case DELETED -> ANY;
-                    case CHILDREN_CHANGED -> CHILDREN | PERSISTENT;
-                };
+        int kinds = switch (change.type()) {
+            case CREATED, DATA_CHANGED -> DATA | PERSISTENT | RECURSIVE;
+            case DELETED -> ANY;
+            case CHILDREN_CHANGED -> CHILDREN | PERSISTENT;
+        };
         Set<C> watching = new LinkedHashSet<>();
         fire(change.path(), kinds, watching);
         if ((kinds & RECURSIVE) != 0 && recursiveCount > 0) {

@@ -191,8 +191,9 @@ class LimitsIT {
 
     @Test
     void onlyTheLeaderReportsItsFollowers() throws Exception {
-        Ensemble.soon().untilAsserted(() -> assertThat(RawClient.ask(group.with(Role.LEADER), "mntr"))
-                .contains("\nzk_synced_followers\t2\n"));
+        Ensemble.soon()
+                .untilAsserted(() -> assertThat(RawClient.ask(group.with(Role.LEADER), "mntr"))
+                        .contains("\nzk_synced_followers\t2\n"));
         assertThat(RawClient.ask(group.with(Role.FOLLOWER), "mntr")).doesNotContain("zk_synced_followers");
     }
 }

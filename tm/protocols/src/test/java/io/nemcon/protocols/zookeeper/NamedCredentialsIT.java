@@ -142,12 +142,13 @@ class NamedCredentialsIT {
         Client old = logIn("job:first-secret");
         String rotated = CREDENTIALS + "job.role=application\njob.secret=second-secret\n";
         Files.writeString(file, rotated + "job.oldSecret=first-secret");
-        Ensemble.soon().until(() -> !group.member(0)
-                .node()
-                .credentials()
-                .current()
-                .rotating()
-                .isEmpty());
+        Ensemble.soon()
+                .until(() -> !group.member(0)
+                        .node()
+                        .credentials()
+                        .current()
+                        .rotating()
+                        .isEmpty());
         Client current = logIn("job:second-secret");
         assertThat(old.sees("/")).isTrue();
 

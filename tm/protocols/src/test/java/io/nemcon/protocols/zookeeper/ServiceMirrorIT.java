@@ -155,8 +155,9 @@ class ServiceMirrorIT {
     }
 
     private void assertUpdatesStayAt(int count) {
-        await().during(QUIET).atMost(TIMEOUT).untilAsserted(() -> assertThat(updates)
-                .hasValue(count));
+        await().during(QUIET)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(updates).hasValue(count));
     }
 
     private static void awaitInstances(Supplier<List<RegisteredInstance>> instances, String... expected) {

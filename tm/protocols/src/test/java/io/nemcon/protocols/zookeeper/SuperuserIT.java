@@ -65,8 +65,8 @@ class SuperuserIT {
                     .isInstanceOf(KeeperException.NoAuthException.class);
 
             assertThat(superuser.sees("/locked")).isTrue();
-            assertThatThrownBy(
-                            () -> superuser.zk.setACL("/locked", Arrays.asList(new ACL(31, new Id("super", ""))), -1))
+            assertThatThrownBy(() ->
+                            superuser.zk.setACL("/locked", Arrays.asList(new ACL(31, new Id("super", ""))), -1))
                     .isInstanceOf(KeeperException.InvalidACLException.class);
             superuser.zk.setACL("/locked", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
 

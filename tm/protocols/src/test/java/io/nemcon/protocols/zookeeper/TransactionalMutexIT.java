@@ -163,8 +163,9 @@ class TransactionalMutexIT {
 
         tx.begin();
         assertThatThrownBy(tx::commit)
-                .isInstanceOfSatisfying(RolledBackException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(Reason.LOCK_LOST));
+                .isInstanceOfSatisfying(
+                        RolledBackException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.LOCK_LOST));
 
         lock.release();
         tx.begin();

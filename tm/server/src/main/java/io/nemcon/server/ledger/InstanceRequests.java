@@ -54,10 +54,10 @@ final class InstanceRequests {
         }
         CompletableFuture<List<InstanceDetails>> all = CompletableFuture.completedFuture(own);
         for (var part : foreign.entrySet()) {
-            all = all.thenCompose(
-                    before -> part.getKey().describe(part.getValue()).thenApply(more -> Stream.concat(
-                                    before.stream(), more.stream())
-                            .toList()));
+            all = all.thenCompose(before -> part.getKey()
+                    .describe(part.getValue())
+                    .thenApply(more ->
+                            Stream.concat(before.stream(), more.stream()).toList()));
         }
         return all;
     }

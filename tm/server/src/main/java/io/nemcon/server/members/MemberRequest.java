@@ -52,14 +52,13 @@ public record MemberRequest(Verb verb, @Nullable WireEndpoint node, boolean dryR
 
     /** Returns the note for the audit that says what came of this. */
     Command.FromOperator noted(boolean done, String outcome) {
-        String what =
-                switch (verb) {
-                    case LIST -> "member list";
-                    case ADD -> "member add";
-                    case REMOVE -> "member remove";
-                    case PROMOTE -> "member promote";
-                    case TRANSFER -> "transfer-leader";
-                };
+        String what = switch (verb) {
+            case LIST -> "member list";
+            case ADD -> "member add";
+            case REMOVE -> "member remove";
+            case PROMOTE -> "member promote";
+            case TRANSFER -> "transfer-leader";
+        };
         String subject = node == null ? "" : node.toString();
         return new Command.FromOperator(who, why, OperatorCommand.Note.of(what, subject, done, outcome));
     }

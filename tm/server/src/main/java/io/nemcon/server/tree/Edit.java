@@ -141,14 +141,13 @@ final class Edit {
     }
 
     static Node.Kind kindOf(Operation.Create create) throws RefusedException {
-        Node.Kind kind =
-                switch (create.flags()) {
-                    case Operation.Create.PERSISTENT, Operation.Create.PERSISTENT_SEQUENTIAL -> Node.Kind.PERSISTENT;
-                    case Operation.Create.EPHEMERAL, Operation.Create.EPHEMERAL_SEQUENTIAL -> Node.Kind.EPHEMERAL;
-                    case Operation.Create.CONTAINER -> Node.Kind.CONTAINER;
-                    case Operation.Create.TTL, Operation.Create.TTL_SEQUENTIAL -> Node.Kind.TTL;
-                    default -> throw new RefusedException(Code.BAD_ARGUMENTS);
-                };
+        Node.Kind kind = switch (create.flags()) {
+            case Operation.Create.PERSISTENT, Operation.Create.PERSISTENT_SEQUENTIAL -> Node.Kind.PERSISTENT;
+            case Operation.Create.EPHEMERAL, Operation.Create.EPHEMERAL_SEQUENTIAL -> Node.Kind.EPHEMERAL;
+            case Operation.Create.CONTAINER -> Node.Kind.CONTAINER;
+            case Operation.Create.TTL, Operation.Create.TTL_SEQUENTIAL -> Node.Kind.TTL;
+            default -> throw new RefusedException(Code.BAD_ARGUMENTS);
+        };
         boolean validTtl = create.ttlMs() > 0 && create.ttlMs() <= TreeLimits.TTL_MAX_MS;
         require(kind == Node.Kind.TTL ? validTtl : create.ttlMs() < 0, Code.BAD_ARGUMENTS);
         return kind;

@@ -201,9 +201,10 @@ final class RaftLogGroupIT {
 
             assertThat(leaders).hasSizeGreaterThanOrEqualTo(2);
             assertThat(leaders.stream().map(LogState::term)).doesNotHaveDuplicates();
-            group.nodes().forEach(node -> assertThat(
-                            node.recorder().states().stream().map(LogState::term))
-                    .isSorted());
+            group.nodes()
+                    .forEach(
+                            node -> assertThat(node.recorder().states().stream().map(LogState::term))
+                                    .isSorted());
         }
     }
 

@@ -54,16 +54,22 @@ final class RaftLogMembersIT {
             TestGroup group,
             BiFunction<RaftMembers, WireEndpoint, CompletableFuture<Void>> change,
             WireEndpoint member) {
-        change(group, change, member, members -> members.stream()
-                .noneMatch(one -> one.node().equals(member)));
+        change(
+                group,
+                change,
+                member,
+                members -> members.stream().noneMatch(one -> one.node().equals(member)));
     }
 
     private static void add(
             TestGroup group,
             BiFunction<RaftMembers, WireEndpoint, CompletableFuture<Void>> change,
             WireEndpoint member) {
-        change(group, change, member, members -> members.stream()
-                .anyMatch(one -> one.node().equals(member)));
+        change(
+                group,
+                change,
+                member,
+                members -> members.stream().anyMatch(one -> one.node().equals(member)));
     }
 
     @Test

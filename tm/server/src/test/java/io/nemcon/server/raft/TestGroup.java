@@ -127,9 +127,11 @@ final class TestGroup implements AutoCloseable {
     /** All running nodes hold the same entries, and none was called otherwise than the port says. */
     void checkAllTheSame() {
         List<TestNode> running = nodes.stream().filter(TestNode::isRunning).toList();
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        running.stream().map(node -> node.recorder().entries()).distinct())
-                .hasSize(1));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(running.stream()
+                                .map(node -> node.recorder().entries())
+                                .distinct())
+                        .hasSize(1));
         running.forEach(node -> assertThat(node.recorder().complaints()).isEmpty());
     }
 

@@ -38,9 +38,10 @@ abstract class ShortBench {
         assertThat(bench.out()).isEqualToNormalizingNewlines(Files.readString(file));
         BenchResult result = BenchResult.read(file);
         assertThat(result.machine()).containsKeys("cores", "kernel", "jdk");
-        assertThat(result.rows()).allSatisfy(row -> assertThat(
-                        row.figures().getOrDefault(Figure.tps, row.figures().get(Figure.opsPerSec)))
-                .isPositive());
+        assertThat(result.rows())
+                .allSatisfy(row -> assertThat(row.figures()
+                                .getOrDefault(Figure.tps, row.figures().get(Figure.opsPerSec)))
+                        .isPositive());
         return result;
     }
 }

@@ -212,8 +212,9 @@ final class Torture {
             throws IOException {
         Set<Gtrid> named = new LinkedHashSet<>();
         anomalies.forEach(one -> named.addAll(one.transactions()));
-        prepared.values().stream().flatMap(List::stream).forEach(name -> Banks.gtridIn(name)
-                .ifPresent(named::add));
+        prepared.values().stream()
+                .flatMap(List::stream)
+                .forEach(name -> Banks.gtridIn(name).ifPresent(named::add));
         List<String> lines = new ArrayList<>();
         for (Gtrid gtrid : named.stream().limit(STORIES_MAX).toList()) {
             lines.add("");

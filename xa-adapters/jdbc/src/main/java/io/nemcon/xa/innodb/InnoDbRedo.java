@@ -193,12 +193,11 @@ final class InnoDbRedo implements RedoDialect {
         if (BYTES.contains(type)) {
             return "lower(hex(" + column + "))";
         }
-        String value =
-                switch (type) {
-                    case "bit" -> column + " + 0";
-                    case "float" -> "cast(" + column + " as double)";
-                    default -> column;
-                };
+        String value = switch (type) {
+            case "bit" -> column + " + 0";
+            case "float" -> "cast(" + column + " as double)";
+            default -> column;
+        };
         return "cast(" + value + " as char character set utf8mb4)";
     }
 

@@ -55,14 +55,13 @@ record LocalTimeouts(double idleSeconds, double statementSeconds) {
         row.next();
         String shown = row.getString(1);
         String number = UNIT.matcher(shown).replaceFirst("");
-        ChronoUnit unit =
-                switch (shown.substring(number.length())) {
-                    case "d" -> ChronoUnit.DAYS;
-                    case "h" -> ChronoUnit.HOURS;
-                    case "min" -> ChronoUnit.MINUTES;
-                    case "s" -> ChronoUnit.SECONDS;
-                    default -> ChronoUnit.MILLIS;
-                };
+        ChronoUnit unit = switch (shown.substring(number.length())) {
+            case "d" -> ChronoUnit.DAYS;
+            case "h" -> ChronoUnit.HOURS;
+            case "min" -> ChronoUnit.MINUTES;
+            case "s" -> ChronoUnit.SECONDS;
+            default -> ChronoUnit.MILLIS;
+        };
         return Duration.of(Long.parseLong(number), unit).toMillis();
     }
 

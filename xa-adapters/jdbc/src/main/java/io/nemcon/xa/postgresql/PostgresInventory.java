@@ -131,8 +131,8 @@ public final class PostgresInventory implements InventoryDialect {
                         ofUndoLogIf(row.getString(4).equals("nemcon")
                                 && functions.matcher(row.getString(5)).matches()))));
         objects.addAll(catalog.query(DEPENDENTS, row -> read(row, Feature.UNKNOWN)));
-        objects.addAll(
-                catalog.query(OWN_SCHEMAS, row -> read(row, SCHEMAS.getOrDefault(row.getString(2), Feature.UNKNOWN))));
+        objects.addAll(catalog.query(
+                OWN_SCHEMAS, row -> read(row, SCHEMAS.getOrDefault(row.getString(2), Feature.UNKNOWN))));
         return objects;
     }
 

@@ -55,14 +55,13 @@ public record RedoSettings(
         Matcher parts = NUMBER_WITH_UNIT.matcher(text);
         if (parts.matches()) {
             long count = Long.parseLong(parts.group(1));
-            Duration unit =
-                    switch (parts.group(2)) {
-                        case "d" -> Duration.ofDays(1);
-                        case "h" -> Duration.ofHours(1);
-                        case "m", "min" -> Duration.ofMinutes(1);
-                        case "s" -> Duration.ofSeconds(1);
-                        default -> Duration.ZERO;
-                    };
+            Duration unit = switch (parts.group(2)) {
+                case "d" -> Duration.ofDays(1);
+                case "h" -> Duration.ofHours(1);
+                case "m", "min" -> Duration.ofMinutes(1);
+                case "s" -> Duration.ofSeconds(1);
+                default -> Duration.ZERO;
+            };
             if (!unit.isZero() && count > 0 && count < 1_000_000) {
                 return unit.multipliedBy(count);
             }
@@ -73,13 +72,12 @@ public record RedoSettings(
     private static long parseSize(String text) {
         Matcher parts = NUMBER_WITH_UNIT.matcher(text);
         if (parts.matches()) {
-            int shift =
-                    switch (parts.group(2)) {
-                        case "MB" -> 20;
-                        case "GB" -> 30;
-                        case "TB" -> 40;
-                        default -> 0;
-                    };
+            int shift = switch (parts.group(2)) {
+                case "MB" -> 20;
+                case "GB" -> 30;
+                case "TB" -> 40;
+                default -> 0;
+            };
             long count = Long.parseLong(parts.group(1));
             if (shift > 0 && count > 0 && count < 1 << 20) {
                 return count << shift;

@@ -174,13 +174,12 @@ public final class SqlText {
 
     /** Returns the standard command by which its first statement ends the transaction; empty if there is none. */
     public String endingCommand() {
-        boolean ends =
-                switch (firstWord) {
-                    case "commit" -> true;
-                    case "rollback" -> !tokens.is(tokens.skip(start + 1, "work", "transaction"), "to");
-                    case "prepare" -> tokens.isAny(start + 1, "transaction", "commit");
-                    default -> false;
-                };
+        boolean ends = switch (firstWord) {
+            case "commit" -> true;
+            case "rollback" -> !tokens.is(tokens.skip(start + 1, "work", "transaction"), "to");
+            case "prepare" -> tokens.isAny(start + 1, "transaction", "commit");
+            default -> false;
+        };
         if (!ends) {
             return "";
         }

@@ -146,8 +146,9 @@ class CalledServiceIT {
         assertKeepsConnection(
                 Connection.TRANSACTION_READ_COMMITTED, () -> query(source.getConnection(), READ + " for update"));
         assertKeepsConnection(Connection.TRANSACTION_REPEATABLE_READ, () -> query(source.getConnection(), READ));
-        assertKeepsConnection(Connection.TRANSACTION_READ_COMMITTED, () -> source.getConnection()
-                .setSavepoint());
+        assertKeepsConnection(
+                Connection.TRANSACTION_READ_COMMITTED,
+                () -> source.getConnection().setSavepoint());
         assertKeepsConnection(
                 Connection.TRANSACTION_READ_COMMITTED,
                 () -> source.getConnection().createStatement().executeQuery(READ));

@@ -80,8 +80,9 @@ class EmbeddedLedgersIT {
     /** Returns the warning about the database under test after its agent's first round; null if there is none. */
     private static String warningAtStartUp(ContractApplication application) {
         ParticipantAgent agent = application.agent();
-        eventually().until(() -> agent.vitals().stream()
-                .allMatch(vitals -> vitals.work().rounds() > 0));
+        eventually()
+                .until(() ->
+                        agent.vitals().stream().allMatch(vitals -> vitals.work().rounds() > 0));
         return agent.warnings().get(new ResourceName(ORDERS));
     }
 

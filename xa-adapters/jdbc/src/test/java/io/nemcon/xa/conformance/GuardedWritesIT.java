@@ -91,8 +91,9 @@ class GuardedWritesIT {
             assertThat(deposit.executeUpdate()).isOne();
             assertThat(committedBalance()).isEqualTo(5);
             assertThatThrownBy(() -> statement.execute("insert into account (id, balance) values (1, 0)"))
-                    .isInstanceOfSatisfying(SQLException.class, duplicate -> assertThat(duplicate.getSQLState())
-                            .startsWith("23"));
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            duplicate -> assertThat(duplicate.getSQLState()).startsWith("23"));
             deposit.execute();
             assertThat(deposit.getUpdateCount()).isOne();
             assertThat(connection.getAutoCommit()).isTrue();

@@ -52,13 +52,12 @@ final class JdbcPromises {
 
     static void usesATemporaryTable(ContractCase test) throws Exception {
         Product product = test.combination().product();
-        String create =
-                switch (product) {
-                    case H2 -> "create local temporary table amount (n int)";
-                    case DERBY -> "declare global temporary table amount (n int) not logged";
-                    case FIREBIRD -> "create global temporary table amount (n int)";
-                    default -> "create temporary table amount (n int)";
-                };
+        String create = switch (product) {
+            case H2 -> "create local temporary table amount (n int)";
+            case DERBY -> "declare global temporary table amount (n int) not logged";
+            case FIREBIRD -> "create global temporary table amount (n int)";
+            default -> "create temporary table amount (n int)";
+        };
         String table = product == Product.DERBY ? "session.amount" : "amount";
         ContractApplication application = test.open();
         if (product == Product.FIREBIRD) {

@@ -286,8 +286,9 @@ public abstract class LastResourceConformance extends Conformance {
         assertThat(branch.prepare().vote()).isEqualTo(Vote.YES);
 
         assertThat(database.preparedBranches()).containsExactly(database.nameOf(transaction.id("orders")));
-        assertThat(agent().prepared()).singleElement().satisfies(listed -> assertThat(listed.branch())
-                .isEqualTo(transaction.id("orders")));
+        assertThat(agent().prepared())
+                .singleElement()
+                .satisfies(listed -> assertThat(listed.branch()).isEqualTo(transaction.id("orders")));
 
         assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
         branch.release();

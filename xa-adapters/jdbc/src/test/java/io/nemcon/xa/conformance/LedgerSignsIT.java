@@ -62,8 +62,9 @@ class LedgerSignsIT {
             nemcon = Nemcon.open(NemconConfig.embedded(folder.resolve(ledger)).name(application));
             orders = login.configure(NemconDataSource.builder(nemcon, "orders").maximumPoolSize(2))
                     .build();
-            await().atMost(Duration.ofMinutes(1)).until(() -> ParticipantAgent.of(nemcon).vitals().stream()
-                    .allMatch(vitals -> vitals.work().rounds() > 0));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ParticipantAgent.of(nemcon).vitals().stream()
+                            .allMatch(vitals -> vitals.work().rounds() > 0));
         }
 
         void withdraw(boolean locked) throws Exception {
@@ -99,9 +100,10 @@ class LedgerSignsIT {
     }
 
     private static void assertRefused(ThrowingCallable call) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(RiskRefusedException.class, refused -> assertThat(
-                        refused.risk().key())
-                .isEqualTo("shared-embedded-ledger:orders"));
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        RiskRefusedException.class,
+                        refused -> assertThat(refused.risk().key()).isEqualTo("shared-embedded-ledger:orders"));
     }
 
     @ParameterizedTest

@@ -145,8 +145,9 @@ final class ServerPromises {
 
     static void recoversFromReadOnlyServer(ContractCase test) throws Exception {
         Product product = test.combination().product();
-        ContractApplication application =
-                test.open(test.login(), (nemcon, name) -> NemconDataSource.builder(nemcon, name)
+        ContractApplication application = test.open(
+                test.login(),
+                (nemcon, name) -> NemconDataSource.builder(nemcon, name)
                         .verifyTimeout(RESPONSE_TIMEOUT)
                         .maximumPoolSize(2));
         application.transfer(1);
@@ -189,14 +190,16 @@ final class ServerPromises {
 
         backup.restore();
         if (!hasServer) { // The connections stay open, so the loss is found by the next periodic check.
-            eventually().untilAsserted(() -> assertThatThrownBy(
-                            () -> application.orders().getConnection().close())
-                    .hasMessageContaining("is suspended by incident"));
+            eventually()
+                    .untilAsserted(() -> assertThatThrownBy(
+                                    () -> application.orders().getConnection().close())
+                            .hasMessageContaining("is suspended by incident"));
         }
 
         // A broken connection may cause another error first. If any transfer succeeds, the balance check below fails.
-        eventually().untilAsserted(() -> assertThatThrownBy(() -> application.transfer(2))
-                .hasMessageContaining("is suspended by incident"));
+        eventually()
+                .untilAsserted(() -> assertThatThrownBy(() -> application.transfer(2))
+                        .hasMessageContaining("is suspended by incident"));
         assertThat(application.incidents()).contains(IncidentKind.RESOURCE_SET_BACK);
         assertThat(test.withdrawnAmount(1)).isEqualTo(1);
         test.assertTransferred(2, 0);

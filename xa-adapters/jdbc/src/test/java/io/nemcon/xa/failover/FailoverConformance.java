@@ -189,8 +189,9 @@ abstract class FailoverConformance {
             switchOver();
 
             for (Mode mode : MODES) {
-                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(portOf(shop.source(mode)))
-                        .isEqualTo(primary.port()));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(portOf(shop.source(mode))).isEqualTo(primary.port()));
                 shop.transfer(mode, 2);
                 assertThat(transferIdsOnPrimary(mode)).as("%s", mode).isEqualTo("1,2");
             }
@@ -274,8 +275,9 @@ abstract class FailoverConformance {
                     "nemcon_clean(1)",
                     "nemcon_join()")) {
                 assertThatThrownBy(() -> statement.execute("call " + call), call)
-                        .isInstanceOfSatisfying(SQLException.class, refusal -> assertThat(refusal.getErrorCode())
-                                .isEqualTo(READ_ONLY_ERROR_CODE));
+                        .isInstanceOfSatisfying(
+                                SQLException.class,
+                                refusal -> assertThat(refusal.getErrorCode()).isEqualTo(READ_ONLY_ERROR_CODE));
             }
         }
         assertThat(queryValue(replica, "select id from " + database + ".transfer"))
@@ -444,8 +446,10 @@ abstract class FailoverConformance {
      * which fails the test.
      */
     private static void assertRefusesNewWork(ReplicatedShop shop, Mode mode) {
-        await().atMost(TIMEOUT).alias(mode.name()).untilAsserted(() -> assertThatThrownBy(() -> shop.transfer(mode, 9))
-                .hasMessageContaining("resource " + mode + " " + SUSPENDED_MESSAGE));
+        await().atMost(TIMEOUT)
+                .alias(mode.name())
+                .untilAsserted(() -> assertThatThrownBy(() -> shop.transfer(mode, 9))
+                        .hasMessageContaining("resource " + mode + " " + SUSPENDED_MESSAGE));
     }
 
     /** Restarts replication from the current positions, because the servers have diverged in this test's databases. */
@@ -476,8 +480,9 @@ abstract class FailoverConformance {
                     "rename table nemcon_witness to lost, backup to nemcon_witness, nemcon_counter to lost_counters,"
                             + " counters to nemcon_counter");
 
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> portOf(shop.source(Mode.TWO_PHASE)))
-                    .hasMessageContaining(SUSPENDED_MESSAGE));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThatThrownBy(() -> portOf(shop.source(Mode.TWO_PHASE)))
+                            .hasMessageContaining(SUSPENDED_MESSAGE));
         }
     }
 

@@ -44,16 +44,15 @@ record ConnectionState(
     }
 
     private static String serverSettings(Connection connection, Product product) throws SQLException {
-        String query =
-                switch (product) {
-                    case POSTGRESQL ->
-                        "select current_setting('transaction_read_only') || ' ' || current_setting('transaction_isolation')";
-                    case MYSQL, MARIADB ->
-                        "select concat_ws(' ', @@autocommit, @@transaction_read_only, @@transaction_isolation)";
-                    case H2, UNKNOWN -> "select concat_ws(' ', autocommit(), transaction_id())";
-                    case FIREBIRD -> "select rdb$get_context('SYSTEM', 'ISOLATION_LEVEL') from rdb$database";
-                    case DERBY -> "values current schema";
-                };
+        String query = switch (product) {
+            case POSTGRESQL ->
+                "select current_setting('transaction_read_only') || ' ' || current_setting('transaction_isolation')";
+            case MYSQL, MARIADB ->
+                "select concat_ws(' ', @@autocommit, @@transaction_read_only, @@transaction_isolation)";
+            case H2, UNKNOWN -> "select concat_ws(' ', autocommit(), transaction_id())";
+            case FIREBIRD -> "select rdb$get_context('SYSTEM', 'ISOLATION_LEVEL') from rdb$database";
+            case DERBY -> "values current schema";
+        };
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();

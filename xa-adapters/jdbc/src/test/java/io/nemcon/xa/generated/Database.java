@@ -56,18 +56,17 @@ final class Database implements AutoCloseable {
 
     /** Returns whether no row is uncommitted, prepared or undecided. May also fail on the lock of such a row. */
     boolean isSettled() throws SQLException {
-        String holders =
-                switch (product) {
-                    case POSTGRESQL ->
-                        "select 1 from pg_locks join pg_database d on d.oid = database"
-                                + " where datname = current_database() and relation = 'item'::regclass";
-                    case MYSQL, MARIADB -> "select 1 from item where quantity = -2 for update nowait";
-                    case H2, UNKNOWN ->
-                        "select 1 from information_schema.sessions where contains_uncommitted"
-                                + " union select 1 from information_schema.in_doubt";
-                    case FIREBIRD -> "select 1 from rdb$transactions where rdb$transaction_state = 1";
-                    case DERBY -> "select 1 from syscs_diag.lock_table where tablename = 'ITEM'";
-                };
+        String holders = switch (product) {
+            case POSTGRESQL ->
+                "select 1 from pg_locks join pg_database d on d.oid = database"
+                        + " where datname = current_database() and relation = 'item'::regclass";
+            case MYSQL, MARIADB -> "select 1 from item where quantity = -2 for update nowait";
+            case H2, UNKNOWN ->
+                "select 1 from information_schema.sessions where contains_uncommitted"
+                        + " union select 1 from information_schema.in_doubt";
+            case FIREBIRD -> "select 1 from rdb$transactions where rdb$transaction_state = 1";
+            case DERBY -> "select 1 from syscs_diag.lock_table where tablename = 'ITEM'";
+        };
         String decided = "select id from " + (product.isInnoDb() ? "nemcon_settled_item" : "nemcon_settled.item");
         return numbers(holders).isEmpty() && (!hasUndoLog || numbers(decided).equals(ids()));
     }

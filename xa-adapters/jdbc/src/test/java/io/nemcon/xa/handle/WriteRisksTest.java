@@ -168,8 +168,9 @@ class WriteRisksTest {
             batch.addBatch(INSERT);
 
             assertThatThrownBy(batch::executeBatch)
-                    .isInstanceOfSatisfying(BatchUpdateException.class, failed -> assertThat(failed.getUpdateCounts())
-                            .containsOnly(Statement.EXECUTE_FAILED));
+                    .isInstanceOfSatisfying(
+                            BatchUpdateException.class,
+                            failed -> assertThat(failed.getUpdateCounts()).containsOnly(Statement.EXECUTE_FAILED));
         }
         assertThat(rows()).isZero();
     }

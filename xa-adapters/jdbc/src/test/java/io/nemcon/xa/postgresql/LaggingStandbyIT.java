@@ -75,8 +75,9 @@ class LaggingStandbyIT {
                 servers.stopPrimary();
 
                 if (lags) {
-                    await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
-                            .hasMessageContaining("restored to an earlier state"));
+                    await().atMost(TIMEOUT)
+                            .untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                                    .hasMessageContaining("restored to an earlier state"));
                     assertThat(lostCommitIncidents(nemcon))
                             .singleElement()
                             .asString()
@@ -110,10 +111,12 @@ class LaggingStandbyIT {
                 disconnectStandby(servers);
                 commitSale(nemcon, 1, orders, audit);
                 Query unfinished = new Query.Unfinished(orders.name());
-                await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> ((Answer.Unfinished)
-                                nemcon.agentPort().query(unfinished).get())
-                        .branches()
-                        .isEmpty());
+                await().atMost(TIMEOUT)
+                        .pollInterval(Duration.ofMillis(5))
+                        .until(() -> ((Answer.Unfinished)
+                                        nemcon.agentPort().query(unfinished).get())
+                                .branches()
+                                .isEmpty());
                 assertThat(nemcon.agentPort()
                                 .query(new DeciderQuery.LogPosition(orders.name()))
                                 .get())
@@ -160,8 +163,9 @@ class LaggingStandbyIT {
                                 IncidentKind.RESOURCE_SET_BACK, orders.name(), "", "another instance saw it"))
                         .get();
 
-                await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
-                        .hasMessageContaining("restored to an earlier state"));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThatThrownBy(() -> execute(orders, "select 1"))
+                                .hasMessageContaining("restored to an earlier state"));
             }
         }
     }

@@ -118,8 +118,9 @@ class PostgresRestoreDetectionIT extends PostgresTest {
         try (NemconDataSource orders = open()) {
             assertThat(coordinator.registeredResource.prepared()).isEmpty();
             assertThatThrownBy(orders::getConnection)
-                    .isInstanceOfSatisfying(SQLException.class, refused -> assertThat(refused.getSQLState())
-                            .isEqualTo("57000"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            refused -> assertThat(refused.getSQLState()).isEqualTo("57000"))
                     .hasMessage("resource orders is suspended by incident 7");
             coordinator.refusalMessage = "";
             await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {

@@ -186,9 +186,10 @@ class AllModesRecoveryIT {
                     .until(() -> nemcon.agentPort().request(counted).get() instanceof Result.Done);
             ParticipantAgent.of(nemcon).register(agent);
 
-            eventually().untilAsserted(() -> assertThat(incidents(nemcon))
-                    .extracting(Answer.IncidentInfo::kind)
-                    .containsExactly(IncidentKind.RESOURCE_SET_BACK));
+            eventually()
+                    .untilAsserted(() -> assertThat(incidents(nemcon))
+                            .extracting(Answer.IncidentInfo::kind)
+                            .containsExactly(IncidentKind.RESOURCE_SET_BACK));
         }
     }
 

@@ -14,8 +14,9 @@ class DriverCallsTest {
         assertThatThrownBy(() -> DriverCalls.run(() -> {
                     throw new StackOverflowError();
                 }))
-                .isInstanceOfSatisfying(SQLException.class, error -> assertThat(error.getSQLState())
-                        .isNull())
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        error -> assertThat(error.getSQLState()).isNull())
                 .hasRootCauseInstanceOf(StackOverflowError.class);
     }
 }

@@ -107,8 +107,9 @@ final class UnknownProperties {
         List<Unknown> found = new ArrayList<>();
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (!general.isEmpty() && source instanceof IterableConfigurationPropertySource properties) {
-                properties.stream().filter(ROOT::isAncestorOf).forEach(given -> check(given, source, general, set)
-                        .ifPresent(found::add));
+                properties.stream()
+                        .filter(ROOT::isAncestorOf)
+                        .forEach(given -> check(given, source, general, set).ifPresent(found::add));
             }
         }
         return found.stream().distinct().toList();

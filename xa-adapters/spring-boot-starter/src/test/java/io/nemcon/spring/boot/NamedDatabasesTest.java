@@ -69,8 +69,9 @@ class NamedDatabasesTest {
 
     @Test
     void theFirstOfATestsPropertiesNamesThePrimaryDatabase() {
-        application.withPropertyValues(url("archive")).run(context -> assertThat(context.getBean(DataSource.class))
-                .isSameAs(context.getBean("orders")));
+        application
+                .withPropertyValues(url("archive"))
+                .run(context -> assertThat(context.getBean(DataSource.class)).isSameAs(context.getBean("orders")));
     }
 
     @Test

@@ -244,9 +244,12 @@ class NemconAutoConfigurationIT {
 
     @Test
     void aDatabaseWithoutUrlIsToldWhichPropertyIsMissing() {
-        application.withPropertyValues("nemcon.datasource.orders.username=app").run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("database 'orders' could not be opened: resource orders: no url was given"));
+        application
+                .withPropertyValues("nemcon.datasource.orders.username=app")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining(
+                                "database 'orders' could not be opened: resource orders: no url was given"));
     }
 
     @Test

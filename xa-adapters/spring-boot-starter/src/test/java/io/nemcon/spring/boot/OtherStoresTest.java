@@ -93,15 +93,18 @@ class OtherStoresTest {
     @ParameterizedTest
     @MethodSource("managers")
     void theStartIsRefusedWithTheStepsThatAreStillMissing(TransactionManager manager) {
-        with(manager).run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
-                .hasMessageContainingAll("[storeManager]", "Declare a JdbcTransactionManager", JOIN));
-        with(manager).withPropertyValues(JOIN).run(context -> assertThat(
-                        RiskRegistry.refusalIn(context.getStartupFailure()))
-                .hasMessageContainingAll("[storeManager]", "Declare a JdbcTransactionManager")
-                .hasMessageNotContaining("join"));
-        with(manager).withUserConfiguration(SqlManager.class).run(context -> assertThat(
-                        RiskRegistry.refusalIn(context.getStartupFailure()))
-                .hasMessageContainingAll("[transactionManager]", JOIN));
+        with(manager)
+                .run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
+                        .hasMessageContainingAll("[storeManager]", "Declare a JdbcTransactionManager", JOIN));
+        with(manager)
+                .withPropertyValues(JOIN)
+                .run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
+                        .hasMessageContainingAll("[storeManager]", "Declare a JdbcTransactionManager")
+                        .hasMessageNotContaining("join"));
+        with(manager)
+                .withUserConfiguration(SqlManager.class)
+                .run(context -> assertThat(RiskRegistry.refusalIn(context.getStartupFailure()))
+                        .hasMessageContainingAll("[transactionManager]", JOIN));
     }
 
     @ParameterizedTest
@@ -156,8 +159,9 @@ class OtherStoresTest {
                 }))
                 .hasMessage("sold out");
 
-        assertThat(databases).allMatch(database -> database.queryForList("SELECT * FROM item")
-                .isEmpty());
+        assertThat(databases)
+                .allMatch(
+                        database -> database.queryForList("SELECT * FROM item").isEmpty());
         assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
     }
 }

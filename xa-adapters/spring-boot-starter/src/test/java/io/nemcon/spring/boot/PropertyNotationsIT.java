@@ -137,12 +137,14 @@ class PropertyNotationsIT {
     @ParameterizedTest
     @EnumSource
     void everyOtherPropertyIsRefusedAsAList(Notation notation) throws Exception {
-        assertThat(properties()).filteredOn(property -> !property.isList()).allSatisfy(property -> assertThat(
-                        UnknownProperties.find(environment(notation.write(property.name(), LIST))))
-                .as(property.name())
-                .isNotEmpty()
-                .allMatch(Unknown::isMistake)
-                .allMatch(unknown -> unknown.message().endsWith(property.name() + " is not a list")));
+        assertThat(properties())
+                .filteredOn(property -> !property.isList())
+                .allSatisfy(property -> assertThat(
+                                UnknownProperties.find(environment(notation.write(property.name(), LIST))))
+                        .as(property.name())
+                        .isNotEmpty()
+                        .allMatch(Unknown::isMistake)
+                        .allMatch(unknown -> unknown.message().endsWith(property.name() + " is not a list")));
     }
 
     @ParameterizedTest

@@ -133,10 +133,11 @@ class StartupRisksTest {
     @MethodSource("mistakes")
     void aRiskIsLoggedOnceInTheSummaryIfRisksAreOnlyReported(
             RiskKind kind, UnaryOperator<ApplicationContextRunner> change, CapturedOutput output) {
-        change.apply(application).withPropertyValues("nemcon.risks=warn").run(context -> assertThat(
-                        context.getBean(Nemcon.class).risks().needingAttention())
-                .extracting(Risk::kind)
-                .containsExactly(kind));
+        change.apply(application)
+                .withPropertyValues("nemcon.risks=warn")
+                .run(context -> assertThat(context.getBean(Nemcon.class).risks().needingAttention())
+                        .extracting(Risk::kind)
+                        .containsExactly(kind));
 
         assertThat(output.getAll())
                 .containsSubsequence("and warns of risks", "resource orders", "risk " + kind.id())
@@ -191,8 +192,9 @@ class StartupRisksTest {
 
     @Test
     void anUnknownIdAmongTheAcceptedRisksIsAWarning(CapturedOutput output) {
-        application.withPropertyValues("nemcon.accepted-risks=unforced-comits").run(context -> assertThat(context)
-                .hasNotFailed());
+        application
+                .withPropertyValues("nemcon.accepted-risks=unforced-comits")
+                .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).containsPattern("WARN.*'unforced-comits', which is not the id of a risk");
     }
@@ -301,9 +303,10 @@ class StartupRisksTest {
 
     @Test
     void anotherJtaManagerForNemconsTransactionsIsNoRisk() {
-        application.withUserConfiguration(OwnJtaManager.class).run(context -> assertThat(
-                        context.getBean(Nemcon.class).risks().list())
-                .isEmpty());
+        application
+                .withUserConfiguration(OwnJtaManager.class)
+                .run(context ->
+                        assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty());
     }
 
     @Test
@@ -311,10 +314,12 @@ class StartupRisksTest {
         try (GenericApplicationContext parent = new GenericApplicationContext()) {
             parent.registerBean("audit", DataSource.class, () -> new DriverManagerDataSource(url()));
             parent.refresh();
-            application.withParent(parent).run(context -> assertThat(
-                            context.getBean(Nemcon.class).risks().list())
-                    .extracting(Risk::key, Risk::status)
-                    .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
+            application
+                    .withParent(parent)
+                    .run(context -> assertThat(
+                                    context.getBean(Nemcon.class).risks().list())
+                            .extracting(Risk::key, Risk::status)
+                            .containsExactly(tuple("connection-outside-transaction:audit", Risk.Status.NOT_CHECKED)));
         }
     }
 
@@ -328,9 +333,10 @@ class StartupRisksTest {
                         : super.getResources(name);
             }
         };
-        application.withClassLoader(withoutMetadata).run(context -> assertThat(
-                        context.getBean(Nemcon.class).risks().list())
-                .extracting(Risk::kind, Risk::status)
-                .containsExactly(tuple(RiskKind.UNKNOWN_PROPERTY, Risk.Status.NOT_CHECKED)));
+        application
+                .withClassLoader(withoutMetadata)
+                .run(context -> assertThat(context.getBean(Nemcon.class).risks().list())
+                        .extracting(Risk::kind, Risk::status)
+                        .containsExactly(tuple(RiskKind.UNKNOWN_PROPERTY, Risk.Status.NOT_CHECKED)));
     }
 }

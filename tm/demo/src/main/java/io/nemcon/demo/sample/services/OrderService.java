@@ -42,9 +42,10 @@ final class OrderService implements RequestHandler {
     OrderService(Nemcon nemcon, DataSource orders, List<String> callees) {
         this.transaction = nemcon.userTransaction();
         this.orders = orders;
-        this.http =
-                PropagatingHttpClient.of(HttpClient.newHttpClient(), nemcon.propagation(), address -> callees.stream()
-                        .anyMatch(address.toString()::startsWith));
+        this.http = PropagatingHttpClient.of(
+                HttpClient.newHttpClient(),
+                nemcon.propagation(),
+                address -> callees.stream().anyMatch(address.toString()::startsWith));
         this.callees = callees;
     }
 

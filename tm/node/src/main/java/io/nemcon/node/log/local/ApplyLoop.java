@@ -112,7 +112,10 @@ final class ApplyLoop {
      */
     <T> T awaited(Supplier<T> proposing) {
         ReentrantLock turn = inbox.turn();
-        if (turn.isHeldByCurrentThread() || turn.hasQueuedThreads() || VirtualThreads.isCurrent() || !turn.tryLock()) {
+        if (turn.isHeldByCurrentThread()
+                || turn.hasQueuedThreads()
+                || Thread.currentThread().isVirtual()
+                || !turn.tryLock()) {
             return proposing.get();
         }
         boolean left = true;

@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -321,9 +320,7 @@ class LocalLogTest {
     /** Others need its carrier while the disk works, and all the more while that hangs. */
     @Test
     void virtualThreadDelegatesAppendToLogThread() throws Exception {
-        Assumptions.assumeTrue(Runtime.version().feature() >= 21, "no virtual threads: see -Dtest.jdk");
-        ExecutorService threads = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try (OpenedLog opened = OpenedLog.on(config())) {
             for (int i = 0; i < 200; i++) {
                 Answer answer = threads.submit(() -> opened.propose("virtual")).get();

@@ -163,12 +163,11 @@ final class TreeProposer {
 
         @Override
         public void failed(ReplicatedLog.ProposeFailure failure, String why) {
-            WireStatus status =
-                    switch (failure) {
-                        case NOT_LEADER -> WireStatus.NOT_LEADER;
-                        case BUSY -> WireStatus.BUSY;
-                        case UNKNOWN -> WireStatus.UNKNOWN_OUTCOME;
-                    };
+            WireStatus status = switch (failure) {
+                case NOT_LEADER -> WireStatus.NOT_LEADER;
+                case BUSY -> WireStatus.BUSY;
+                case UNKNOWN -> WireStatus.UNKNOWN_OUTCOME;
+            };
             batches.forEach(batch -> batch.committed().completeExceptionally(new WireException(status, why)));
             continueWithNext();
         }

@@ -156,10 +156,11 @@ public final class TreeService implements AutoCloseable {
 
     /** Returns the ledger and the tree for a backup. If the tree has failed, the backup has only the ledger. */
     public CompletableFuture<ByteChunks> copy() {
-        return ledger.get().copy(bytes -> treeLog.withTree(bytes).exceptionally(failed -> {
-            LOG.warn("this backup lacks the ZooKeeper tree, because the tree has failed on this node");
-            return bytes;
-        }));
+        return ledger.get()
+                .copy(bytes -> treeLog.withTree(bytes).exceptionally(failed -> {
+                    LOG.warn("this backup lacks the ZooKeeper tree, because the tree has failed on this node");
+                    return bytes;
+                }));
     }
 
     public TreeFigures figures() {

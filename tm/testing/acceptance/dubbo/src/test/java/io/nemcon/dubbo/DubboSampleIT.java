@@ -245,9 +245,10 @@ class DubboSampleIT {
         return Awaitility.await(condition + " (the logs are in " + folder + ")")
                 .atMost(TIMEOUT)
                 .pollInSameThread()
-                .failFast(() -> assertThat(applications.values()).allSatisfy(process -> assertThat(process.isAlive())
-                        .as(process::obituary)
-                        .isTrue()));
+                .failFast(() -> assertThat(applications.values())
+                        .allSatisfy(process -> assertThat(process.isAlive())
+                                .as(process::obituary)
+                                .isTrue()));
     }
 
     private CompletableFuture<HttpResponse<String>> transfer(int amount) {

@@ -23,9 +23,10 @@ class AgentHealthIT extends EndToEnd {
         AgentProcess agent = teardown.add(AgentProcess.start(
                 "agent", site.group().endpoints(), logins, List.of("health.preparedWarning=10"), folder));
         agent.awaitActive(logins);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(agent.health().body())
-                .contains("\"healthy\":true,\"resources\"", "\"active\":true")
-                .doesNotContain("\"active\":false", "\"preparedMax\":null"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(agent.health().body())
+                        .contains("\"healthy\":true,\"resources\"", "\"active\":true")
+                        .doesNotContain("\"active\":false", "\"preparedMax\":null"));
         assertThat(agent.health().statusCode()).isEqualTo(200);
 
         DataSource database = site.databases().both().get(0).plain();

@@ -65,9 +65,10 @@ class CredentialsEndToEndIT extends EndToEnd {
         reloads++;
         for (TmNodeProcess node : group.nodes()) {
             Path log = node.log();
-            eventually().untilAsserted(() -> assertThat(Files.readAllLines(log))
-                    .filteredOn(line -> line.contains("reloaded the credentials"))
-                    .hasSize(reloads));
+            eventually()
+                    .untilAsserted(() -> assertThat(Files.readAllLines(log))
+                            .filteredOn(line -> line.contains("reloaded the credentials"))
+                            .hasSize(reloads));
         }
     }
 

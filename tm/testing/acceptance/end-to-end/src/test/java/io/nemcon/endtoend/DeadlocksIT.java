@@ -205,8 +205,9 @@ class DeadlocksIT {
 
     private static void assertVictim(Future<?> statement, String... told) {
         assertThat(failureOf(statement))
-                .isInstanceOfSatisfying(SQLTransactionRollbackException.class, e -> assertThat(e.getSQLState())
-                        .isEqualTo("40001"))
+                .isInstanceOfSatisfying(
+                        SQLTransactionRollbackException.class,
+                        e -> assertThat(e.getSQLState()).isEqualTo("40001"))
                 .hasMessageContainingAll(told);
         assertThat(new SQLExceptionSubclassTranslator()
                         .translate("transfer", null, (SQLException) failureOf(statement)))
@@ -321,8 +322,9 @@ class DeadlocksIT {
         billing.begin(() -> {});
 
         Future<?> waiting = billing.start(billing.update(database));
-        await().atMost(TIMEOUT).until(() -> node.ledgerNode().rowWaits().join().stream()
-                .anyMatch(wait -> wait.application().equals("billing") && wait.waitedMs() > 2_500));
+        await().atMost(TIMEOUT)
+                .until(() -> node.ledgerNode().rowWaits().join().stream()
+                        .anyMatch(wait -> wait.application().equals("billing") && wait.waitedMs() > 2_500));
         shop.commit().get();
         waiting.get();
         billing.commit().get();
@@ -348,9 +350,10 @@ class DeadlocksIT {
     /** The caller's branch is prepared while the service still works, so that no session of the server holds its row. */
     @Test
     void aCycleThroughAPreparedBranchCostsTheOtherTransaction() throws Exception {
-        closeACycleAfterAVote(login("postgresql"), login("mariadb"), () -> !server("postgresql")
-                .prepared()
-                .isEmpty());
+        closeACycleAfterAVote(
+                login("postgresql"),
+                login("mariadb"),
+                () -> !server("postgresql").prepared().isEmpty());
     }
 
     /** In undo mode the vote is a local commit, so the row is not locked at all, and its writer waits in a trigger. */

@@ -143,9 +143,10 @@ class LostCommitsIT extends EndToEnd {
 
         try (AgentProcess agent =
                 AgentProcess.start("agent", node, List.of(orders.login("agent"), stock.login("agent")), folder)) {
-            eventually().untilAsserted(() -> assertThat(countersOf(observer))
-                    .singleElement()
-                    .matches(counter -> !counter.session().equals(ofApplication)));
+            eventually()
+                    .untilAsserted(() -> assertThat(countersOf(observer))
+                            .singleElement()
+                            .matches(counter -> !counter.session().equals(ofApplication)));
         }
         backup.restore();
 

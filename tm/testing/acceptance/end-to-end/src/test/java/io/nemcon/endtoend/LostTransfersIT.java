@@ -102,20 +102,22 @@ class LostTransfersIT extends EndToEnd {
                 .isTrue();
         job.unlock();
         eventually().until(() -> inTheRedoLog() == BEFORE);
-        eventually().untilAsserted(() -> assertThat(shell.expect(
-                                0,
-                                "redo",
-                                "list",
-                                "--from",
-                                folder.resolve("redo").toString(),
-                                "--resource",
-                                "bank-b")
-                        .lines())
-                .as("of the one with two-phase commit")
-                .hasSize(1 + BEFORE));
-        eventually().untilAsserted(() -> assertThat(shell.expect(0, "tx", "list", "--nodes", node, "--output", "json"))
-                .as("the agent reports them finished")
-                .contains("\"transactions\":[]"));
+        eventually()
+                .untilAsserted(() -> assertThat(shell.expect(
+                                        0,
+                                        "redo",
+                                        "list",
+                                        "--from",
+                                        folder.resolve("redo").toString(),
+                                        "--resource",
+                                        "bank-b")
+                                .lines())
+                        .as("of the one with two-phase commit")
+                        .hasSize(1 + BEFORE));
+        eventually()
+                .untilAsserted(() -> assertThat(shell.expect(0, "tx", "list", "--nodes", node, "--output", "json"))
+                        .as("the agent reports them finished")
+                        .contains("\"transactions\":[]"));
         Path data = data();
         first.lives().stop();
         copyTree(data, folder.resolve("copy"));
@@ -129,9 +131,10 @@ class LostTransfersIT extends EndToEnd {
         RunFolder.delete(data);
         copyTree(folder.resolve("copy"), data);
         first.lives().startAgain();
-        eventually().untilAsserted(() -> assertThat(
-                        shell.expect(0, "incident", "list", "--nodes", node, "--output", "json"))
-                .contains("RESOURCE_SET_BACK", "\"resource\":\"bank-a\""));
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(shell.expect(0, "incident", "list", "--nodes", node, "--output", "json"))
+                                .contains("RESOURCE_SET_BACK", "\"resource\":\"bank-a\""));
         assertThat(accounts()).isNotEqualTo(accounts);
 
         List<String> page = commandsOfThePage();

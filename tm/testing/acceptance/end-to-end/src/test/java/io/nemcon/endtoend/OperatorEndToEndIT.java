@@ -122,8 +122,9 @@ class OperatorEndToEndIT {
     }
 
     private String incidentAbout(BranchId branch) {
-        eventually().untilAsserted(() -> assertThat(shell.expect(0, "incident", "list"))
-                .contains(branch.toString()));
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(shell.expect(0, "incident", "list")).contains(branch.toString()));
         return shell.incidents().get(0);
     }
 
@@ -139,8 +140,9 @@ class OperatorEndToEndIT {
         shell.expect(0, "tx", "resolve", "nemcon:" + branch, "rollback", "--reason", "no other branch");
         eventually().until(() -> prepared(branch) == 0);
         assertThat(count("booking WHERE id = 1")).isZero();
-        eventually().untilAsserted(() -> assertThat(shell.expect(0, "incident", "show", incident))
-                .contains("\"closing\":{\"who\":", "no other branch"));
+        eventually()
+                .untilAsserted(() -> assertThat(shell.expect(0, "incident", "show", incident))
+                        .contains("\"closing\":{\"who\":", "no other branch"));
         assertThat(shell.expect(0, "tx", "list")).contains("\"transactions\":[]");
         shell.expect(1, "tx", "resolve", tx, "commit", "--reason", "changed my mind");
     }

@@ -142,8 +142,9 @@ class PointInTimeRestoreIT extends EndToEnd {
                     adapt.apply(shown("recovery_target_name")),
                     shown("recovery_target_action"));
             backups.remove(0).restoreFromArchive(settings);
-            eventually().until(() -> PlainSql.text(server.admin(), "SELECT pg_is_in_recovery()")
-                    .equals("f"));
+            eventually()
+                    .until(() -> PlainSql.text(server.admin(), "SELECT pg_is_in_recovery()")
+                            .equals("f"));
         }
     }
 

@@ -66,15 +66,19 @@ class RestoredDatabaseIT extends EndToEnd {
                 .untilAsserted(() -> assertThat(shell.expect(0, "tx", "list")).contains("\"transactions\":[]"));
 
         backup.restore();
-        eventually().untilAsserted(() -> assertThat(shell.expect(0, "incident", "list"))
-                .contains(
-                        "RESOURCE_SET_BACK", "\"resource\":\"bank-a\"", "the database's next transaction has number "));
+        eventually()
+                .untilAsserted(() -> assertThat(shell.expect(0, "incident", "list"))
+                        .contains(
+                                "RESOURCE_SET_BACK",
+                                "\"resource\":\"bank-a\"",
+                                "the database's next transaction has number "));
         assertThat(shell.incidents()).hasSize(1);
         String incident = shell.incidents().get(0);
 
-        eventually().untilAsserted(() -> assertThat(first.bank().money())
-                .as("as the backup has it")
-                .isEqualTo(ACCOUNTS * Balances.EACH - BEFORE));
+        eventually()
+                .untilAsserted(() -> assertThat(first.bank().money())
+                        .as("as the backup has it")
+                        .isEqualTo(ACCOUNTS * Balances.EACH - BEFORE));
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> banks.transfer(1)).hasStackTraceContaining("suspended by incident " + incident);
             assertThatThrownBy(this::alone).hasStackTraceContaining("suspended by incident " + incident);

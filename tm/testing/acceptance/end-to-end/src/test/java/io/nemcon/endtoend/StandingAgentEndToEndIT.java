@@ -85,8 +85,9 @@ class StandingAgentEndToEndIT extends EndToEnd {
     private void awaitShownOfBoth(String pattern) {
         NemconShell shell = NemconShell.json(group.endpoints());
         for (BankDatabase bank : databases.both()) {
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shell.expect(0, "resource", "show", bank.name()))
-                    .containsPattern(pattern));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(shell.expect(0, "resource", "show", bank.name()))
+                            .containsPattern(pattern));
         }
     }
 
@@ -104,8 +105,9 @@ class StandingAgentEndToEndIT extends EndToEnd {
     }
 
     private void awaitQuiet() {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(databases.prepared())
-                .as("branches left prepared")
-                .isZero());
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(databases.prepared())
+                        .as("branches left prepared")
+                        .isZero());
     }
 }

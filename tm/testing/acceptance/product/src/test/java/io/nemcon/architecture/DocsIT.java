@@ -120,9 +120,10 @@ class DocsIT {
                 .map(block -> squeezed(block.group(1)))
                 .toList();
 
-        assertThat(examples).hasSizeGreaterThan(15).allSatisfy(example -> assertThat(sources.indexOf(example))
-                .as(example)
-                .isNotNegative());
+        assertThat(examples)
+                .hasSizeGreaterThan(15)
+                .allSatisfy(example ->
+                        assertThat(sources.indexOf(example)).as(example).isNotNegative());
     }
 
     private static String squeezed(String code) {

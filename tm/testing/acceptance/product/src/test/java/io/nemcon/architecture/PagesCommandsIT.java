@@ -49,8 +49,10 @@ class PagesCommandsIT {
     }
 
     private static Stream<MatchResult> shown(String line) {
-        return SHOWN.matcher(line).results().filter(shown -> ELSEWHERE.stream()
-                .noneMatch(name -> shown.group(1).startsWith(name)));
+        return SHOWN.matcher(line)
+                .results()
+                .filter(shown ->
+                        ELSEWHERE.stream().noneMatch(name -> shown.group(1).startsWith(name)));
     }
 
     /** A mere mention need not have all that the command asks for. */

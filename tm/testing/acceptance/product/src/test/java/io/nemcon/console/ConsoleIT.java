@@ -174,9 +174,10 @@ class ConsoleIT {
         browser.open(console() + "#/applications?name=shop");
         browser.see("Credential");
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(browser.texts("[role=cell]"))
-                .contains("shop", "127.0.0.1", "shared")
-                .anyMatch(cell -> cell.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(browser.texts("[role=cell]"))
+                        .contains("shop", "127.0.0.1", "shared")
+                        .anyMatch(cell -> cell.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")));
     }
 
     @Test
@@ -326,8 +327,9 @@ class ConsoleIT {
         }
         new CommandRun(Launcher::commandLine, "--nodes", group.nodes().endpoints())
                 .expect(0, "incident", "close", incident, "--reason", "nothing is missing");
-        await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(() -> orders.getConnection()
-                .close());
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .untilAsserted(() -> orders.getConnection().close());
     }
 
     @Test
@@ -553,9 +555,10 @@ class ConsoleIT {
                         IncidentKind.RESOURCE_SET_BACK, new ResourceName("orders"), "", "its log ends earlier"))
                 .get(30, TimeUnit.SECONDS);
         try {
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(
-                            () -> orders.getConnection().close())
-                    .hasMessageContaining("restored to an earlier state"));
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThatThrownBy(
+                                    () -> orders.getConnection().close())
+                            .hasMessageContaining("restored to an earlier state"));
             browser.see("Database orders refuses new work", "until this incident is closed");
             browser.open(console() + "#/databases");
             browser.see("Refuses work");
@@ -618,8 +621,9 @@ class ConsoleIT {
                         .toString());
         assertThat(follower.expect(0, "status")).contains("CRITICAL    Node " + killed.endpoint() + " does not answer");
         follower.expect(5, "status", "--check");
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(group.read(successor, "metrics"))
-                .containsPattern("nemcon_problems.*rule=\"quorum_at_risk\",severity=\"critical\"} 1"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(group.read(successor, "metrics"))
+                        .containsPattern("nemcon_problems.*rule=\"quorum_at_risk\",severity=\"critical\"} 1"));
 
         killed.startAgain();
         browser.see("Nothing is wrong");

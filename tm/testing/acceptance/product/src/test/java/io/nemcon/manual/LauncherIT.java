@@ -27,7 +27,7 @@ class LauncherIT {
         Path java = Files.createDirectories(checkout.resolve("jdk/bin")).resolve("java");
         Files.writeString(java, JAVA);
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         Path classpath = Files.createDirectories(checkout.resolve("target/launcher"));
         Files.writeString(classpath.resolve("classpath"), checkout.resolve("nemcon") + "\n");
     }
@@ -73,7 +73,7 @@ class LauncherIT {
         script(jdk.resolve("bin/javac"), "");
         Path bin = Files.createDirectories(checkout.resolve("usr/bin"));
         script(bin.resolve("javac"), "");
-        script(bin.resolve("java"), "echo '    java.home = " + jdk + "' >&2; echo 'openjdk version \"17.0.1\"' >&2");
+        script(bin.resolve("java"), "echo '    java.home = " + jdk + "' >&2; echo 'openjdk version \"25.0.1\"' >&2");
         script(bin.resolve("mvn"), "echo \"Maven runs with $JAVA_HOME.\"; exit 1");
         Files.delete(checkout.resolve("target/launcher/classpath"));
 

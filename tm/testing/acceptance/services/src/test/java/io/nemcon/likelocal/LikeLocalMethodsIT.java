@@ -102,9 +102,10 @@ class LikeLocalMethodsIT {
     }
 
     static Stream<Arguments> setUps() {
-        return transports().flatMap(transport -> (transport == Transport.NGINX ? Stream.of(2) : Stream.of(1, 2))
-                .flatMap(instances ->
-                        Stream.of(Access.values()).map(access -> Arguments.of(transport, instances, access))));
+        return transports()
+                .flatMap(transport -> (transport == Transport.NGINX ? Stream.of(2) : Stream.of(1, 2))
+                        .flatMap(instances ->
+                                Stream.of(Access.values()).map(access -> Arguments.of(transport, instances, access))));
     }
 
     private static void assumeAvailable(Transport transport) {
@@ -350,9 +351,10 @@ class LikeLocalMethodsIT {
 
         CompletableFuture<Void> closed =
                 CompletableFuture.runAsync(site.instance("stock", 1)::close, task -> new Thread(task).start());
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(() ->
-                        inTransaction(() -> leaving.call(reserve.with("left").toText())))
-                .isInstanceOf(HttpServerErrorException.ServiceUnavailable.class));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThatThrownBy(() -> inTransaction(
+                                () -> leaving.call(reserve.with("left").toText())))
+                        .isInstanceOf(HttpServerErrorException.ServiceUnavailable.class));
         for (Transport transport : transports) {
             for (int i = 0; i < 4; i++) {
                 inTransaction(() -> send(new Call(transport, 2, Access.MYBATIS, "stock.take")));

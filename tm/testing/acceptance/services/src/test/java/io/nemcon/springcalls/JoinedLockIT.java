@@ -130,10 +130,11 @@ class JoinedLockIT {
     private Future<Integer> waitingBuyer(String port, int concert) {
         Future<Integer> number = threads.submit(() -> buy(port, concert));
         LockQuery.Awaited query = new LockQuery.Awaited("concert:" + concert, "", 1);
-        await().atMost(TIMEOUT).until(() -> !((LockAnswer.Locks)
-                        caller.agentPort().query(query).join())
-                .locks()
-                .isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> !((LockAnswer.Locks)
+                                caller.agentPort().query(query).join())
+                        .locks()
+                        .isEmpty());
         return number;
     }
 

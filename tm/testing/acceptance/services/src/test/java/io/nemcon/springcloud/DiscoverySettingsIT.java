@@ -224,10 +224,11 @@ class DiscoverySettingsIT {
     @ParameterizedTest
     @ValueSource(strings = {"host=my_stock", "port=70000", "health-interval=0", "drain-time=-1s"})
     void anInvalidPropertyStopsTheStartAndIsNamed(String property) {
-        stock.withPropertyValues("nemcon.discovery." + property).run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContaining("nemcon.discovery." + property.split("=")[0]));
+        stock.withPropertyValues("nemcon.discovery." + property)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("nemcon.discovery." + property.split("=")[0]));
     }
 
     @Test

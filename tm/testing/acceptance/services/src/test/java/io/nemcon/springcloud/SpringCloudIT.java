@@ -161,8 +161,9 @@ class SpringCloudIT {
 
     private static void awaitChosen(ApplicationContext application, String service, StockInstance... expected) {
         Set<Integer> ports = Stream.of(expected).map(StockInstance::port).collect(Collectors.toSet());
-        await().atMost(TIMEOUT).pollInterval(POLL).untilAsserted(() -> assertThat(chosen(application, service))
-                .isEqualTo(ports));
+        await().atMost(TIMEOUT)
+                .pollInterval(POLL)
+                .untilAsserted(() -> assertThat(chosen(application, service)).isEqualTo(ports));
     }
 
     private static Optional<Health> registeredHealth(StockInstance instance) {
@@ -199,8 +200,9 @@ class SpringCloudIT {
     private static int rowsOf(String id) {
         int rows = database.queryForObject("SELECT count(*) FROM purchase WHERE id = ?", Integer.class, id);
         for (StockInstance instance : List.of(east, west, north)) {
-            await().atMost(TIMEOUT).pollInterval(POLL).until(() -> instance.get("/open-transactions")
-                    .equals("0"));
+            await().atMost(TIMEOUT)
+                    .pollInterval(POLL)
+                    .until(() -> instance.get("/open-transactions").equals("0"));
             rows += Integer.parseInt(instance.get("/reservations?purchase=" + id));
         }
         return rows;

@@ -83,8 +83,9 @@ class SpringCloudZookeeperIT {
     /** Spring Cloud keeps a copy of the registry, which only watches bring up to date. */
     private static void awaitWatchedInstances(ConfigurableApplicationContext caller, int count) {
         TreeCache copy = caller.getBean(ZookeeperServiceWatch.class).getCache();
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(copy.getCurrentChildren("/services/stock"))
-                .hasSize(count));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(copy.getCurrentChildren("/services/stock")).hasSize(count));
     }
 
     /** Makes two calls, which the load balancer sends to the instances in turn. */

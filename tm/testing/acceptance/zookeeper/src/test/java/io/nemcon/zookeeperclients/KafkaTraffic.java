@@ -66,9 +66,10 @@ final class KafkaTraffic implements AutoCloseable {
         Map<TopicPartition, Long> ends = consumer.endOffsets(sent.keySet());
         Map<TopicPartition, List<String>> received = new HashMap<>();
         Groups.eventually().pollInSameThread().until(() -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> received.computeIfAbsent(
-                            new TopicPartition(record.topic(), record.partition()), first -> new ArrayList<>())
-                    .add(record.value()));
+            consumer.poll(Duration.ofMillis(100))
+                    .forEach(record -> received.computeIfAbsent(
+                                    new TopicPartition(record.topic(), record.partition()), first -> new ArrayList<>())
+                            .add(record.value()));
             return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
         });
         assertThat(received).isNotEmpty().isEqualTo(sent);

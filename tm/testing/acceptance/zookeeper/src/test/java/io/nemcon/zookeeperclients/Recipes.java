@@ -115,13 +115,15 @@ final class Recipes implements AutoCloseable {
     /** Stops the work, and checks that no event was missed and that every node of the group has every ephemeral node. */
     void stopAndCheck() throws Exception {
         workers.stop();
-        eventually().untilAsserted(() -> assertThat(missingFrom(seenByWatches))
-                .as("events that watches missed")
-                .isEmpty());
+        eventually()
+                .untilAsserted(() -> assertThat(missingFrom(seenByWatches))
+                        .as("events that watches missed")
+                        .isEmpty());
         for (Set<String> seen : seenByCaches) {
-            eventually().untilAsserted(() -> assertThat(missingFrom(seen))
-                    .as("events that a cache missed")
-                    .isEmpty());
+            eventually()
+                    .untilAsserted(() -> assertThat(missingFrom(seen))
+                            .as("events that a cache missed")
+                            .isEmpty());
         }
         for (TmNodeProcess node : group.nodes()) {
             try (CuratorFramework reader = Groups.connect(node.zooKeeperEndpoint())) {

@@ -90,8 +90,10 @@ public record FailoverRun(
             long applied = asking.leader(List.of(group.awaitLeader().endpoint()))
                     .map(status -> status.appliedIndex())
                     .orElse(0L);
-            await(node.name() + " has not caught up", () -> asking.statuses(List.of(node.endpoint())).values().stream()
-                    .anyMatch(status -> status.role() != Role.CANDIDATE && status.appliedIndex() >= applied));
+            await(
+                    node.name() + " has not caught up",
+                    () -> asking.statuses(List.of(node.endpoint())).values().stream()
+                            .anyMatch(status -> status.role() != Role.CANDIDATE && status.appliedIndex() >= applied));
         }
     }
 

@@ -106,8 +106,8 @@ final class DetailTables {
     private static List<FigureTable.Column<Line>> columns(FigureTable.Column<Line>... figures) {
         List<FigureTable.Column<Line>> columns = new ArrayList<>();
         columns.add(FigureTable.text("workload", line -> line.shared(line.any().describeWork())));
-        columns.add(
-                FigureTable.text("threads", line -> line.shared(line.join(row -> Integer.toString(row.threads())))));
+        columns.add(FigureTable.text(
+                "threads", line -> line.shared(line.join(row -> Integer.toString(row.threads())))));
         columns.add(FigureTable.text("system", line -> line.any().system()));
         for (FigureTable.Column<Line> figure : figures) {
             columns.add(figure);

@@ -137,11 +137,13 @@ public record PerformancePage(Path docs) {
         rows.stream()
                 .map(Row::system)
                 .distinct()
-                .forEach(system -> columns.add(FigureTable.number(system, line -> line.stream()
-                        .filter(row -> row.system().equals(system))
-                        .map(row -> FigureTable.twoDigits(row.figures().get(Figure.p50Ms)))
-                        .findFirst()
-                        .orElse(null))));
+                .forEach(system -> columns.add(FigureTable.number(
+                        system,
+                        line -> line.stream()
+                                .filter(row -> row.system().equals(system))
+                                .map(row -> FigureTable.twoDigits(row.figures().get(Figure.p50Ms)))
+                                .findFirst()
+                                .orElse(null))));
         return new FigureTable<>(columns, List.copyOf(lines.values())).inMarkdown();
     }
 

@@ -40,8 +40,9 @@ final class SpringTables {
     /** Returns all figures, with a line for each load. */
     List<String> inTerminal() {
         List<Load> loads = DATABASES.stream()
-                .flatMap(database -> threads.stream().flatMap(count -> Arrays.stream(SpringWork.values())
-                        .map(work -> new Load(database, work, count))))
+                .flatMap(database -> threads.stream()
+                        .flatMap(count ->
+                                Arrays.stream(SpringWork.values()).map(work -> new Load(database, work, count))))
                 .filter(load -> rows.stream().anyMatch(load::matches))
                 .toList();
         List<FigureTable.Column<Load>> columns = List.of(
@@ -97,20 +98,24 @@ final class SpringTables {
     }
 
     private @Nullable String figures(Load load, Figure figure, DoubleFunction<String> format) {
-        return cell(List.of(SpringSetup.values()), setup -> rows.stream()
-                .filter(row -> load.matches(row) && row.system().equals(setup.toString()))
-                .map(row -> row.value(figure))
-                .filter(Double::isFinite)
-                .map(format::apply)
-                .findFirst());
+        return cell(
+                List.of(SpringSetup.values()),
+                setup -> rows.stream()
+                        .filter(row -> load.matches(row) && row.system().equals(setup.toString()))
+                        .map(row -> row.value(figure))
+                        .filter(Double::isFinite)
+                        .map(format::apply)
+                        .findFirst());
     }
 
     private @Nullable String ratios(Load load, Function<PairedRatio, String> format) {
-        return cell(List.of(SpringSetup.ONE_DATABASE, SpringSetup.TWO_DATABASES), setup -> ratios.stream()
-                .filter(ratio ->
-                        load.matches(ratio.ours()) && ratio.ours().system().equals(setup.toString()))
-                .map(format)
-                .findFirst());
+        return cell(
+                List.of(SpringSetup.ONE_DATABASE, SpringSetup.TWO_DATABASES),
+                setup -> ratios.stream()
+                        .filter(ratio -> load.matches(ratio.ours())
+                                && ratio.ours().system().equals(setup.toString()))
+                        .map(format)
+                        .findFirst());
     }
 
     /** Returns null if none of these set-ups has the figure. */

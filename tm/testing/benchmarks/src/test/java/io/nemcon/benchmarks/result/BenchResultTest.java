@@ -42,9 +42,11 @@ class BenchResultTest {
                 transactions("narayana", 110),
                 new Row("pg", "narayana", 8, Map.of(Figure.forcesPerTx, 1.5)));
 
-        assertThat(result.rows()).singleElement().satisfies(row -> assertThat(row.figures())
-                .containsEntry(Figure.tps, 100.0)
-                .containsEntry(Figure.forcesPerTx, 1.5));
+        assertThat(result.rows())
+                .singleElement()
+                .satisfies(row -> assertThat(row.figures())
+                        .containsEntry(Figure.tps, 100.0)
+                        .containsEntry(Figure.forcesPerTx, 1.5));
     }
 
     @Test

@@ -72,9 +72,10 @@ public record AgentProcess(String name, Path log, int healthPort, ChildProcess p
     private boolean isActive(List<BankLogin> logins) throws IOException, InterruptedException {
         try {
             List<String> resources = List.of(health().body().split("\\{\"resource\":"));
-            return logins.stream().allMatch(login -> resources.stream()
-                    .anyMatch(
-                            json -> json.startsWith('"' + login.database() + '"') && json.contains("\"active\":true")));
+            return logins.stream()
+                    .allMatch(login -> resources.stream()
+                            .anyMatch(json ->
+                                    json.startsWith('"' + login.database() + '"') && json.contains("\"active\":true")));
         } catch (ConnectException notListeningYet) {
             return false;
         }

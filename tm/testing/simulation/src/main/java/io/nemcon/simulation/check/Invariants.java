@@ -336,12 +336,15 @@ public final class Invariants implements Wiretap, DatabaseTap, DecisionListener 
     private void checkWhole(Transaction transaction) {
         if (!transaction.disturbed && transaction.has(Fate.COMMITTED) && transaction.has(Fate.ROLLED_BACK)) {
             StringBuilder ends = new StringBuilder();
-            transaction.branches.values().forEach(one -> ends.append(' ')
-                    .append(Gids.message(one.id))
-                    .append(' ')
-                    .append(one.fate)
-                    .append(" in ")
-                    .append(one.database));
+            transaction
+                    .branches
+                    .values()
+                    .forEach(one -> ends.append(' ')
+                            .append(Gids.message(one.id))
+                            .append(' ')
+                            .append(one.fate)
+                            .append(" in ")
+                            .append(one.database));
             violated(Rule.P1, "the branches ended differently:" + ends);
         }
     }

@@ -144,8 +144,10 @@ final class LocksRead {
     private void add(Claim claim) {
         if (!releasedBefore.contains(claim.key) && !claims.containsKey(claim.key) && alive.test(claim.key.session)) {
             claims.put(claim.key, claim);
-            claim.asked.wants().forEach(want -> byLock.computeIfAbsent(want.lock(), lock -> new ArrayList<>())
-                    .add(claim));
+            claim.asked
+                    .wants()
+                    .forEach(want -> byLock.computeIfAbsent(want.lock(), lock -> new ArrayList<>())
+                            .add(claim));
         }
     }
 

@@ -268,9 +268,10 @@ final class LoggedDecisions {
                 : joins.getOrDefault(gtrid, List.of()).contains(sender);
         if (outcome(gtrid) == Outcome.PENDING && taken) {
             // Without branches a database is about to decide, so an abort does not become final by this.
-            command.branches().forEach(branch -> announced
-                    .computeIfAbsent(gtrid, of -> new HashSet<>())
-                    .add(branch.id(gtrid)));
+            command.branches()
+                    .forEach(branch -> announced
+                            .computeIfAbsent(gtrid, of -> new HashSet<>())
+                            .add(branch.id(gtrid)));
             locks.announced(gtrid, owns ? command.tokens() : null);
         }
     }
@@ -305,9 +306,11 @@ final class LoggedDecisions {
     /** Records the branches left after a database has committed it: those named when it was taken for aborted. */
     private void leaveCommitted(Gtrid gtrid, List<DecidedBranch> branches) {
         if (!branches.isEmpty()) {
-            unfinished.computeIfAbsent(gtrid, of -> branches.stream()
-                    .map(branch -> branch.id(gtrid))
-                    .collect(Collectors.toCollection(HashSet::new)));
+            unfinished.computeIfAbsent(
+                    gtrid,
+                    of -> branches.stream()
+                            .map(branch -> branch.id(gtrid))
+                            .collect(Collectors.toCollection(HashSet::new)));
         }
     }
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "Runs Nemcon in simulated worlds with random faults, and checks what docs/internals/correctness.md promises.",
             "",
             "A world has nodes, applications, databases, a network and clocks of its own, and runs the product's"
-                    + " code. The same seed always gives the same world. With JDK 21 or newer it is twice as fast."
+                    + " code. The same seed always gives the same world."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Exit codes: 0 every promise was kept, 1 one was broken, 2 wrong usage."})

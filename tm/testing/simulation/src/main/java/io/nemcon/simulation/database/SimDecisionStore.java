@@ -31,14 +31,16 @@ record SimDecisionStore(SimDatabase database, DatabaseSession session) implement
 
     @Override
     public Optional<Row> find(Gtrid gtrid) throws SQLException {
-        return session.read(() -> "row of " + Gids.message(gtrid), at -> database.decisions()
-                .find(gtrid));
+        return session.read(
+                () -> "row of " + Gids.message(gtrid),
+                at -> database.decisions().find(gtrid));
     }
 
     @Override
     public Optional<SessionRecord> findSession(Gtrid gtrid) throws SQLException {
-        return session.read(() -> "session of " + Gids.message(gtrid), at -> database.decisions()
-                .findSession(gtrid));
+        return session.read(
+                () -> "session of " + Gids.message(gtrid),
+                at -> database.decisions().findSession(gtrid));
     }
 
     @Override
@@ -53,8 +55,9 @@ record SimDecisionStore(SimDatabase database, DatabaseSession session) implement
 
     @Override
     public void insertAborted(Gtrid gtrid) throws SQLException {
-        session.ask(() -> "rule out " + Gids.message(gtrid), at -> database.decisions()
-                .insertAborted(gtrid));
+        session.ask(
+                () -> "rule out " + Gids.message(gtrid),
+                at -> database.decisions().insertAborted(gtrid));
     }
 
     /** Does nothing: the row is inserted and committed in one step here. */

@@ -43,8 +43,9 @@ public final class SimUndoRecovery extends SimRecovery {
 
     @Override
     public Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
-        return ask(open -> open.ask(() -> "row of " + Gids.message(branch), at -> database.undoLog()
-                        .stateOf(branch)))
+        return ask(open -> open.ask(
+                        () -> "row of " + Gids.message(branch),
+                        at -> database.undoLog().stateOf(branch)))
                 .status();
     }
 }

@@ -83,8 +83,9 @@ public final class SqlRecovery extends SimRecovery implements DecisionRecords {
     @Override
     public List<NotedDecision> old(GroupId group, int max) throws ResourceUnreachableException {
         int behind = decisionsTold;
-        List<NotedDecision> old = ask(open -> open.ask(() -> "old decisions", backend -> database.decisions()
-                .old(TimeUnit.MILLISECONDS.toNanos(OLD_MS), behind, max)));
+        List<NotedDecision> old = ask(open -> open.ask(
+                () -> "old decisions",
+                backend -> database.decisions().old(TimeUnit.MILLISECONDS.toNanos(OLD_MS), behind, max)));
         decisionsTold = old.size() < max ? 0 : behind + max;
         return old;
     }

@@ -124,8 +124,9 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
         standStill.accept(SELDOM);
         reach(Trigger.Point.LAST_RESOURCE_COMMIT);
         try {
-            xid = session.ask(() -> "DECIDE " + Gids.message(id), backend -> database.decisions()
-                    .decide(backend, prepared));
+            xid = session.ask(
+                    () -> "DECIDE " + Gids.message(id),
+                    backend -> database.decisions().decide(backend, prepared));
         } catch (DatabaseException failed) {
             standStill.accept(refused(failed) ? SELDOM : OFTEN);
             throw failed;
@@ -178,8 +179,10 @@ final class SqlTransaction extends SimTransaction implements TwoPhasePort, LastR
 
         @Override
         public boolean isPrepared() throws SQLException {
-            return other.ask(() -> "is " + Gids.message(id) + " prepared?", at -> database.prepared().stream()
-                    .anyMatch(row -> row.branch().equals(id)));
+            return other.ask(
+                    () -> "is " + Gids.message(id) + " prepared?",
+                    at -> database.prepared().stream()
+                            .anyMatch(row -> row.branch().equals(id)));
         }
 
         @Override

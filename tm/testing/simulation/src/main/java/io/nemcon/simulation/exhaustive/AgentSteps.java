@@ -111,26 +111,25 @@ final class AgentSteps {
     private int act(State next, int database, int agent, SessionId session) {
         Agents machines = world.agents.get(database);
         Agents.View view = machines.view(agent);
-        int input =
-                switch (view.next()) {
-                    case QUERY_UNFINISHED -> ask(next, database, group.unfinishedOf(database));
-                    case QUERY_OUTCOMES -> ask(next, database, group.outcomesOf(view.transactions()));
-                    case LIST -> machines.listed(prepared(next, database));
-                    case COMMIT -> machines.commanded(commit(next, view.branch()));
-                    case ROLLBACK -> machines.commanded(rollback(next, view.branch()));
-                    case ASK_WITNESS -> machines.testified(status(next, view.branch()));
-                    case INQUIRE -> {
-                        inquire(next, view.transactions());
-                        yield machines.done;
-                    }
-                    case REPORT -> {
-                        Result result = report(next, session, view);
-                        yield (result instanceof Result.Refused || result instanceof Result.SessionEnded
-                                ? machines.noAnswer
-                                : machines.done);
-                    }
-                    case NOTHING -> throw new IllegalStateException("the agent is down");
-                };
+        int input = switch (view.next()) {
+            case QUERY_UNFINISHED -> ask(next, database, group.unfinishedOf(database));
+            case QUERY_OUTCOMES -> ask(next, database, group.outcomesOf(view.transactions()));
+            case LIST -> machines.listed(prepared(next, database));
+            case COMMIT -> machines.commanded(commit(next, view.branch()));
+            case ROLLBACK -> machines.commanded(rollback(next, view.branch()));
+            case ASK_WITNESS -> machines.testified(status(next, view.branch()));
+            case INQUIRE -> {
+                inquire(next, view.transactions());
+                yield machines.done;
+            }
+            case REPORT -> {
+                Result result = report(next, session, view);
+                yield (result instanceof Result.Refused || result instanceof Result.SessionEnded
+                        ? machines.noAnswer
+                        : machines.done);
+            }
+            case NOTHING -> throw new IllegalStateException("the agent is down");
+        };
         move.faultIf(machines.output(agent, input));
         return machines.next(agent, input);
     }
@@ -175,14 +174,12 @@ final class AgentSteps {
     }
 
     private Testimony status(State next, int branch) {
-        Testimony status =
-                switch (next.branch(branch)) {
-                    case State.COMMITTED -> Testimony.COMMITTED;
-                    case State.ROLLED_BACK -> Testimony.ROLLED_BACK;
-                    case State.WORKING, State.ONLY_READ ->
-                        world.scope.undo() ? Testimony.UNKNOWN : Testimony.IN_PROGRESS;
-                    default -> Testimony.IN_PROGRESS;
-                };
+        Testimony status = switch (next.branch(branch)) {
+            case State.COMMITTED -> Testimony.COMMITTED;
+            case State.ROLLED_BACK -> Testimony.ROLLED_BACK;
+            case State.WORKING, State.ONLY_READ -> world.scope.undo() ? Testimony.UNKNOWN : Testimony.IN_PROGRESS;
+            default -> Testimony.IN_PROGRESS;
+        };
         move.detail(status);
         if (status == Testimony.COMMITTED && next.outcome(branch / Cast.DATABASES) == Outcome.COMMITTED) {
             move.cover(Cover.WITNESS_PROVES_COMMIT);

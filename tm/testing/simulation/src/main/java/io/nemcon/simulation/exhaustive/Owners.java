@@ -165,13 +165,12 @@ final class Owners extends Machines<Owners.Owner, Owners.Output, Owners.View> {
     }
 
     private List<Step> prepareAnswered(CommitProtocol protocol, int number, Prepared answer) {
-        Vote vote =
-                switch (answer) {
-                    case YES -> Vote.YES;
-                    case NO -> Vote.NO;
-                    case ONLY_READ -> Vote.READ_ONLY;
-                    case UNANSWERED -> null;
-                };
+        Vote vote = switch (answer) {
+            case YES -> Vote.YES;
+            case NO -> Vote.NO;
+            case ONLY_READ -> Vote.READ_ONLY;
+            case UNANSWERED -> null;
+        };
         Witness witness = undo ? Witness.UNDO : Cast.witness(Cast.branch(transaction, number));
         return protocol.onPrepareResult(number, vote, vote == Vote.YES ? witness : Witness.NONE, "");
     }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs virtual threads in turn on the thread that runs the simulation. Passing on a turn is then a jump to another
- * stack, while with platform threads one has to be put to sleep and another one woken. The JDK has virtual threads
- * since 21, and lets others schedule them only with {@code --add-opens java.base/java.lang=ALL-UNNAMED}.
+ * stack, while with platform threads one has to be put to sleep and another one woken. The JDK lets others schedule
+ * virtual threads only with {@code --add-opens java.base/java.lang=ALL-UNNAMED}.
  */
 final class Carrier implements Executor {
 

@@ -62,12 +62,11 @@ final class FaultInjector {
         if (forNs <= 0) {
             return;
         }
-        int target =
-                switch (fault.kind().target()) {
-                    case APPLICATION -> app;
-                    case DATABASE -> database;
-                    case OTHER -> fault.target();
-                };
+        int target = switch (fault.kind().target()) {
+            case APPLICATION -> app;
+            case DATABASE -> database;
+            case OTHER -> fault.target();
+        };
         int other = fault.kind() == FaultKind.ISOLATE_DATABASE ? database : fault.other();
         Fault aimed = new Fault(fault.kind(), atNs, forNs, target, other, fault.amount());
         if (delayNs == 0) {

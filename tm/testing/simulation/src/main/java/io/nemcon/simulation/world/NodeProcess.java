@@ -36,8 +36,10 @@ final class NodeProcess extends SimProcess {
         SimHost host = new SimHost(machine);
         TreeService tree = world().hasTree() ? tree(machine, log) : null;
         LedgerNode node = new LedgerNode(
-                host, config(), tree == null ? log : log.forLedger(tree.ledgerLog()), cause -> world().invariants()
-                        .stopped(machine.name(), cause));
+                host,
+                config(),
+                tree == null ? log : log.forLedger(tree.ledgerLog()),
+                cause -> world().invariants().stopped(machine.name(), cause));
         ledger = node;
         LedgerService service = new LedgerService(host, node, "simulated");
         if (tree == null) {

@@ -79,8 +79,14 @@ final class ServiceCalls {
         machine.trace(() -> "-> " + request);
         if (called != null) {
             SimNetwork network = world.network();
-            network.carry(machine, called, () -> request.to()
-                    .serve(header, request, done -> network.carry(called, machine, () -> answer.complete(done))));
+            network.carry(
+                    machine,
+                    called,
+                    () -> request.to()
+                            .serve(
+                                    header,
+                                    request,
+                                    done -> network.carry(called, machine, () -> answer.complete(done))));
         }
     }
 

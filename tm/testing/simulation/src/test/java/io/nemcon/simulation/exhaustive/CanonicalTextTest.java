@@ -72,18 +72,19 @@ class CanonicalTextTest {
         Class<?> announced = Class.forName("io.nemcon.core.ledger.Announcements$Announced");
         Class<?> resource = Class.forName("io.nemcon.core.ledger.Resources$Resource");
         Class<?> ages = Class.forName("io.nemcon.core.recovery.BranchAges");
-        Stream.concat(OF_THE_LEDGER.stream(), OF_AGENTS.stream()).forEach(name -> assertThat(Stream.of(
-                                Ledger.class,
-                                RecoveryProtocol.class,
-                                transaction,
-                                locks,
-                                claim,
-                                announced,
-                                resource,
-                                ages)
-                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                        .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName()))
-                .contains(name));
+        Stream.concat(OF_THE_LEDGER.stream(), OF_AGENTS.stream())
+                .forEach(name -> assertThat(Stream.of(
+                                        Ledger.class,
+                                        RecoveryProtocol.class,
+                                        transaction,
+                                        locks,
+                                        claim,
+                                        announced,
+                                        resource,
+                                        ages)
+                                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                                .map(field -> field.getDeclaringClass().getSimpleName() + "." + field.getName()))
+                        .contains(name));
     }
 
     @ParameterizedTest

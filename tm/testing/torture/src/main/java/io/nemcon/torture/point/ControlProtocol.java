@@ -42,8 +42,9 @@ public final class ControlProtocol {
 
     /** Starts a thread that reads commands from standard input. */
     static void listenForCommands(Consumer<String> otherLineHandler) {
-        ParentPipe.listen(line -> handleCommand(line, otherLineHandler), () -> Runtime.getRuntime()
-                .halt(PARENT_GONE_EXIT_CODE));
+        ParentPipe.listen(
+                line -> handleCommand(line, otherLineHandler),
+                () -> Runtime.getRuntime().halt(PARENT_GONE_EXIT_CODE));
     }
 
     /** Executes a command that concerns crash points, and passes any other line to the handler. */

@@ -132,8 +132,9 @@ public final class Banks {
                 return false;
             }
         }
-        return prepared().values().stream().flatMap(List::stream).noneMatch(name -> sessionPrefixes.stream()
-                .anyMatch(name::contains));
+        return prepared().values().stream()
+                .flatMap(List::stream)
+                .noneMatch(name -> sessionPrefixes.stream().anyMatch(name::contains));
     }
 
     /** Returns the names of all branches that are prepared now, by database. */

@@ -167,9 +167,10 @@ final class Failovers implements AutoCloseable {
     private void requireNewReports() throws IOException, InterruptedException {
         Map<Long, Set<Long>> stepsByWriter = new HashMap<>();
         boolean reported = await(TIMEOUT, () -> {
-            operator.counters(server.bank().name()).forEach(counter -> stepsByWriter
-                    .computeIfAbsent(counter.writer(), writer -> new HashSet<>())
-                    .add(counter.steps()));
+            operator.counters(server.bank().name())
+                    .forEach(counter -> stepsByWriter
+                            .computeIfAbsent(counter.writer(), writer -> new HashSet<>())
+                            .add(counter.steps()));
             return stepsByWriter.values().stream().anyMatch(steps -> steps.size() > 2);
         });
         if (!reported) {

@@ -208,9 +208,10 @@ public final class TortureWorld {
     Optional<NodeSeat> leader() {
         List<NodeSeat> alive =
                 nodes.values().stream().filter(node -> node.process().isAlive()).toList();
-        return leaders.find(alive.stream().map(NodeSeat::endpoint).toList()).flatMap(leader -> alive.stream()
-                .filter(node -> node.endpoint().equals(leader))
-                .findFirst());
+        return leaders.find(alive.stream().map(NodeSeat::endpoint).toList())
+                .flatMap(leader -> alive.stream()
+                        .filter(node -> node.endpoint().equals(leader))
+                        .findFirst());
     }
 
     AppSeat app(String name) {
@@ -274,8 +275,9 @@ public final class TortureWorld {
         for (String name : cast.apps()) {
             app(name).stopWork();
         }
-        await("the apps have ended", () -> cast.apps().stream()
-                .noneMatch(name -> app(name).process().isAlive()));
+        await(
+                "the apps have ended",
+                () -> cast.apps().stream().noneMatch(name -> app(name).process().isAlive()));
     }
 
     private AppSeat onlyApp() {

@@ -149,8 +149,11 @@ class CrashPointsTest {
                     .map(site -> site.toWeaveTarget().className())
                     .collect(toSet());
             String module = point.name().substring(0, point.name().indexOf('_'));
-            assertThat(types).as("%s", point).hasSize(1).allMatch(type -> PACKAGES_BY_POINT_PREFIX.get(module).stream()
-                    .anyMatch(type::startsWith));
+            assertThat(types)
+                    .as("%s", point)
+                    .hasSize(1)
+                    .allMatch(type ->
+                            PACKAGES_BY_POINT_PREFIX.get(module).stream().anyMatch(type::startsWith));
         }
     }
 

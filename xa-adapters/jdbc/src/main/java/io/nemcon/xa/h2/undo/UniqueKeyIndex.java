@@ -45,12 +45,11 @@ final class UniqueKeyIndex {
                 nullCount++;
             }
         }
-        boolean exempt =
-                switch (nullsDistinct) {
-                    case DISTINCT -> nullCount > 0;
-                    case ALL_DISTINCT -> nullCount == key.length;
-                    case NOT_DISTINCT -> false;
-                };
+        boolean exempt = switch (nullsDistinct) {
+            case DISTINCT -> nullCount > 0;
+            case ALL_DISTINCT -> nullCount == key.length;
+            case NOT_DISTINCT -> false;
+        };
         return exempt ? null : key;
     }
 

@@ -33,14 +33,12 @@ public final class InnoDbStatements {
         if (statement.beginsWith("set")) {
             return turnsAutoCommitOn(tokens) ? "SET AUTOCOMMIT" : "";
         }
-        boolean commits =
-                switch (statement.firstWord()) {
-                    case "create", "drop" -> !isAboutTemporaryTable(statement) && !tokens.is(second, "prepare");
-                    case "begin" -> !tokens.isWord(second) || tokens.is(second, "work");
-                    case "analyze" ->
-                        tokens.isAny(tokens.skip(second, "local", "no_write_to_binlog"), "table", "tables");
-                    default -> COMMITTING.contains(statement.firstWord());
-                };
+        boolean commits = switch (statement.firstWord()) {
+            case "create", "drop" -> !isAboutTemporaryTable(statement) && !tokens.is(second, "prepare");
+            case "begin" -> !tokens.isWord(second) || tokens.is(second, "work");
+            case "analyze" -> tokens.isAny(tokens.skip(second, "local", "no_write_to_binlog"), "table", "tables");
+            default -> COMMITTING.contains(statement.firstWord());
+        };
         return commits ? statement.firstWord().toUpperCase(Locale.ROOT) : "";
     }
 

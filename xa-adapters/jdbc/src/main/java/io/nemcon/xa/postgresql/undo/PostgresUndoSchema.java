@@ -172,14 +172,16 @@ public final class PostgresUndoSchema implements UndoSchema {
         if (!isInstalled(connection)) {
             return List.of();
         }
-        return rolledBack(connection, sql -> sql
-                .rows(
-                        "select nemcon.shown(relation), capture, 'nemcon.' || image_table"
-                                + " from nemcon.guarded_table order by 1",
-                        3)
-                .stream()
-                .map(row -> new Captured(row[0], row[1].equals("undo") ? Capture.UNDO : Capture.REDO, row[2]))
-                .toList());
+        return rolledBack(
+                connection,
+                sql -> sql
+                        .rows(
+                                "select nemcon.shown(relation), capture, 'nemcon.' || image_table"
+                                        + " from nemcon.guarded_table order by 1",
+                                3)
+                        .stream()
+                        .map(row -> new Captured(row[0], row[1].equals("undo") ? Capture.UNDO : Capture.REDO, row[2]))
+                        .toList());
     }
 
     /** Returns a pattern for the names of the functions that an undo log has in the schema {@code nemcon}. */

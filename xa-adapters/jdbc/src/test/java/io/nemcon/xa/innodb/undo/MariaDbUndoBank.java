@@ -129,8 +129,9 @@ abstract class MariaDbUndoBank extends TestBank {
                 statement.execute(statements[i]);
             }
             assertThatThrownBy(() -> statement.execute(statements[statements.length - 1]))
-                    .isInstanceOfSatisfying(SQLException.class, error -> assertThat(error.getSQLState())
-                            .isEqualTo("40001"));
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            error -> assertThat(error.getSQLState()).isEqualTo("40001"));
             return String.valueOf(ask(connection, "show warnings"));
         }
     }

@@ -236,9 +236,10 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         execute("drop function nemcon_manifest");
 
         try (Connection connection = connect()) {
-            assertThat(schema.verify(connection)).singleElement().satisfies(difference -> assertThat(
-                            difference.sentence())
-                    .contains("without --routines", "nemcon undo install"));
+            assertThat(schema.verify(connection))
+                    .singleElement()
+                    .satisfies(difference ->
+                            assertThat(difference.sentence()).contains("without --routines", "nemcon undo install"));
         }
         install();
         assertIntact();

@@ -120,8 +120,9 @@ abstract class RestoreDetectionConformance {
         copyDatabase("backup", "orders");
 
         assertThatThrownBy(() -> startAppAndDebitOnce("orders"))
-                .isInstanceOfSatisfying(SQLException.class, refused -> assertThat(refused.getSQLState())
-                        .isEqualTo("57000"))
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        refused -> assertThat(refused.getSQLState()).isEqualTo("57000"))
                 .hasMessageContaining("resource orders is suspended by incident ")
                 .hasMessageContaining("its database was restored to an earlier state");
         assertThat(balance("orders")).isEqualTo(99);

@@ -219,9 +219,11 @@ class UndoWithClientIT {
 
         Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             assertThat(balance(STOCK_URL)).as("nothing else waits for it").isEqualTo(100);
-            assertThat(openIncidents()).singleElement().satisfies(incident -> assertThat(incident.evidence())
-                    .containsIgnoringCase("row id=1 of table account")
-                    .contains("7"));
+            assertThat(openIncidents())
+                    .singleElement()
+                    .satisfies(incident -> assertThat(incident.evidence())
+                            .containsIgnoringCase("row id=1 of table account")
+                            .contains("7"));
         });
         assertThat(balance(ORDERS_URL)).as("the other's work").isEqualTo(7);
 
@@ -229,8 +231,9 @@ class UndoWithClientIT {
             BranchId branch = branches.prepared().get(0).branch();
             assertThat(branches.settle(branch)).singleElement().asString().containsIgnoringCase("id=1");
         }
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(openIncidents())
-                .isEmpty());
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(openIncidents()).isEmpty());
         assertThat(balance(ORDERS_URL)).isEqualTo(7);
     }
 

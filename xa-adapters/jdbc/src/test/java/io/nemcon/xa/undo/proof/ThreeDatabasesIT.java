@@ -127,13 +127,14 @@ class ThreeDatabasesIT {
     private int recoverAndVerifyBalance() throws Exception {
         try (ThreeDatabaseApp restarted = new ThreeDatabaseApp(
                 folder.resolve("ledger"), postgres.url(DATABASE), mariaDb.url(DATABASE), h2Url())) {
-            await().atMost(RECOVERY_TIMEOUT).untilAsserted(() -> assertThat(List.of(
-                            postgres.queryRows(
-                                    DATABASE, "select count(*) from nemcon.branch where state in ('V', 'U')"),
-                            mariaDb.queryRows(DATABASE, "xa recover"),
-                            List.of(queryH2("select count(*) from nemcon.branch where state in ('V', 'U')"))))
-                    .as("what is not ended")
-                    .isEqualTo(List.of(List.of("0"), List.of(), List.of("0"))));
+            await().atMost(RECOVERY_TIMEOUT)
+                    .untilAsserted(() -> assertThat(List.of(
+                                    postgres.queryRows(
+                                            DATABASE, "select count(*) from nemcon.branch where state in ('V', 'U')"),
+                                    mariaDb.queryRows(DATABASE, "xa recover"),
+                                    List.of(queryH2("select count(*) from nemcon.branch where state in ('V', 'U')"))))
+                            .as("what is not ended")
+                            .isEqualTo(List.of(List.of("0"), List.of(), List.of("0"))));
             String balance = "select balance from account";
             String h2Balance = queryH2(balance);
             assertThat(postgres.queryRows(DATABASE, balance)).containsExactly(h2Balance);

@@ -81,15 +81,13 @@ final class NemconServiceRegistry implements ServiceRegistry<Registration>, Auto
 
     @Override
     public void setStatus(Registration registration, String status) {
-        Health health =
-                switch (status.toUpperCase(Locale.ROOT)) {
-                    case "UP" -> Health.UP;
-                    case "DOWN" -> Health.DOWN;
-                    case OUT_OF_SERVICE, "DRAINING" -> Health.DRAINING;
-                    default ->
-                        throw new IllegalArgumentException(
-                                "status must be UP, DOWN or OUT_OF_SERVICE, but is " + status);
-                };
+        Health health = switch (status.toUpperCase(Locale.ROOT)) {
+            case "UP" -> Health.UP;
+            case "DOWN" -> Health.DOWN;
+            case OUT_OF_SERVICE, "DRAINING" -> Health.DRAINING;
+            default ->
+                throw new IllegalArgumentException("status must be UP, DOWN or OUT_OF_SERVICE, but is " + status);
+        };
         Key key = Key.of(registration);
         ManagedInstance instance = instances.get(key);
         if (instance == null) {

@@ -50,14 +50,13 @@ final class PoolLogin {
             return byUrl && pool.getClass() == HikariDataSource.class ? hikari : null;
         }
         BeanWrapper bean = PropertyAccessorFactory.forBeanPropertyAccess(pool);
-        HikariConfig login =
-                switch (Router.implementer(pool)) {
-                    case DRUID -> ofDruid(bean);
-                    case TOMCAT -> ofTomcat(bean);
-                    case DBCP, TOMCAT_DBCP -> ofDbcp(bean);
-                    case C3P0 -> ofC3p0(bean);
-                    default -> null;
-                };
+        HikariConfig login = switch (Router.implementer(pool)) {
+            case DRUID -> ofDruid(bean);
+            case TOMCAT -> ofTomcat(bean);
+            case DBCP, TOMCAT_DBCP -> ofDbcp(bean);
+            case C3P0 -> ofC3p0(bean);
+            default -> null;
+        };
         return login == null || login.getJdbcUrl() == null ? null : login;
     }
 

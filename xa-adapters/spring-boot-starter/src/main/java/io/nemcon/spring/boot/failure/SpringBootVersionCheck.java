@@ -4,7 +4,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Stops an application whose Spring Boot is too old before it fails on a missing class. Runs on Spring Boot 2 too. */
+/** Stops an application whose Spring Boot is too old before it fails to read the class files of Java 25. */
 final class SpringBootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     @Override
@@ -15,9 +15,9 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
     }
 
     static void require(String version) {
-        if (version.matches("([12]|3\\.[01])\\..*")) {
+        if (version.matches("([12]|3\\.[0-3])\\..*|3\\.4\\.[0-3]")) {
             throw new UnsafeBeanException(
-                    "Nemcon's starter needs Spring Boot 3.2 or newer, but this application has " + version + ".",
+                    "Nemcon's starter needs Spring Boot 3.4.4 or newer, but this application has " + version + ".",
                     "Upgrade Spring Boot, or remove the starter.");
         }
     }

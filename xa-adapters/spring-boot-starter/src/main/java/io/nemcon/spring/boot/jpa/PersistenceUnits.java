@@ -147,12 +147,14 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
                     "Give it a DataSource bean and jta(true), and remove transaction-type=\"RESOURCE_LOCAL\" from"
                             + " its persistence.xml.");
         }
-        CustomDialects.skippedCode(unit.getJpaDialect()).ifPresent(skipped -> RiskRegistry.of(
-                        beans.getBean(Nemcon.class).risks())
-                .check(
-                        RiskKind.CUSTOM_JPA_DIALECT,
-                        name,
-                        "the persistence unit '" + name + "' would skip code of the application, because " + skipped));
+        CustomDialects.skippedCode(unit.getJpaDialect())
+                .ifPresent(
+                        skipped -> RiskRegistry.of(beans.getBean(Nemcon.class).risks())
+                                .check(
+                                        RiskKind.CUSTOM_JPA_DIALECT,
+                                        name,
+                                        "the persistence unit '" + name
+                                                + "' would skip code of the application, because " + skipped));
         RoutedDataSource.beneath(unit.getDataSource()).ifPresent(router -> router.servesJpa(name));
         if (isEclipseLink(unit)) {
             EclipseLinkUnit.connect(unit.getNativeEntityManagerFactory(), beans.getBean(Nemcon.class));

@@ -191,12 +191,11 @@ final class TransactionMeters implements MeterBinder, MetricSink {
         @Override
         public Answered step(ResourceName resource, String step) {
             long begunNanos = System.nanoTime();
-            String name =
-                    switch (step) {
-                        case "prepare", "endReadOnly" -> "branches.prepare";
-                        case "rollback" -> "branches.rollback";
-                        default -> "branches.commit";
-                    };
+            String name = switch (step) {
+                case "prepare", "endReadOnly" -> "branches.prepare";
+                case "rollback" -> "branches.rollback";
+                default -> "branches.commit";
+            };
             return how -> took(
                     name,
                     "Duration of this step of a transaction branch",

@@ -53,8 +53,10 @@ final class OutboxMeters implements SmartInitializingSingleton {
     private static void register(OutboxDelivery delivery, MeterRegistry meters) {
         String resource = delivery.health().resource();
         for (Meter meter : GAUGES) {
-            Gauge.builder("nemcon.outbox." + meter.name(), delivery, of -> meter.value()
-                            .applyAsDouble(of.health()))
+            Gauge.builder(
+                            "nemcon.outbox." + meter.name(),
+                            delivery,
+                            of -> meter.value().applyAsDouble(of.health()))
                     .description(meter.what())
                     .baseUnit(meter.unit())
                     .tag("resource", resource)

@@ -9,7 +9,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SpringBootVersionCheckTest {
 
     @ParameterizedTest
-    @CsvSource({"2.7.18, true", "3.1.12, true", "3.2.0, false", "3.10.1, false", "4.0.0, false", "null, false"})
+    @CsvSource({
+        "2.7.18, true",
+        "3.3.13, true",
+        "3.4.3, true",
+        "3.4.4, false",
+        "3.4.13, false",
+        "3.10.1, false",
+        "4.0.0, false",
+        "null, false"
+    })
     void aSpringBootThatIsTooOldIsRefused(String version, boolean refused) {
         assertThat(catchThrowable(() -> SpringBootVersionCheck.require(version)) != null)
                 .isEqualTo(refused);

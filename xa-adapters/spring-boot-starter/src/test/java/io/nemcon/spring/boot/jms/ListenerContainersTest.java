@@ -119,9 +119,10 @@ class ListenerContainersTest {
                 .run(context -> {
                     assertThat(context.getBean(JmsListenerEndpointRegistry.class)
                                     .getListenerContainer("shipping"))
-                            .isInstanceOfSatisfying(DefaultMessageListenerContainer.class, container -> assertThat(
-                                            container.getConnectionFactory())
-                                    .isSameAs(context.getBean("broker")));
+                            .isInstanceOfSatisfying(
+                                    DefaultMessageListenerContainer.class,
+                                    container -> assertThat(container.getConnectionFactory())
+                                            .isSameAs(context.getBean("broker")));
                     assertThat(context.getBean(Nemcon.class).risks().list()).isEmpty();
                 });
     }

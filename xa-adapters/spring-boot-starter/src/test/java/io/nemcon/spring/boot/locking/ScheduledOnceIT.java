@@ -115,8 +115,9 @@ class ScheduledOnceIT {
     @Test
     void theFirstStartCreatesTheTableAndRunsNothingOfThePast() {
         long before = System.currentTimeMillis();
-        billing(context -> {}).run(context -> await().atMost(TIMEOUT)
-                .until(() -> !lastDue(database).isEmpty()));
+        billing(context -> {})
+                .run(context ->
+                        await().atMost(TIMEOUT).until(() -> !lastDue(database).isEmpty()));
 
         assertThat(lastDue(database).get(0)).isBetween(before, System.currentTimeMillis());
         assertThat(bills()).isEmpty();
@@ -216,9 +217,10 @@ class ScheduledOnceIT {
                     try {
                         context.getBean(JobScheduler.class).destroy();
 
-                        await().atMost(TIMEOUT).until(() -> Thread.getAllStackTraces().keySet().stream()
-                                .filter(thread -> thread.getName().startsWith(name))
-                                .allMatch(Thread::isDaemon));
+                        await().atMost(TIMEOUT)
+                                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                                        .filter(thread -> thread.getName().startsWith(name))
+                                        .allMatch(Thread::isDaemon));
                     } finally {
                         released.complete(null);
                     }
@@ -228,8 +230,9 @@ class ScheduledOnceIT {
 
     @Test
     void aJobThatIsSwitchedOffNeedsNoTable() {
-        billing(context -> {}).withPropertyValues("billing.cron=-").run(context -> assertThat(context)
-                .hasNotFailed());
+        billing(context -> {})
+                .withPropertyValues("billing.cron=-")
+                .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(database.queryForList("SHOW TABLES").toString()).doesNotContain("SCHEDULED_ONCE");
     }

@@ -149,13 +149,14 @@ class TransactionLockTest {
 
     @Test
     void theLockOfANewTransactionDoesNotBelongToTheSuspendedOne() {
-        application.withUserConfiguration(Bank.class).run(context -> new TransactionTemplate(
-                        context.getBean(PlatformTransactionManager.class))
-                .executeWithoutResult(outer -> {
-                    context.getBean(Bank.class).alone("account:1", () -> {});
+        application
+                .withUserConfiguration(Bank.class)
+                .run(context -> new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                        .executeWithoutResult(outer -> {
+                            context.getBean(Bank.class).alone("account:1", () -> {});
 
-                    awaitFree(context, "account:1");
-                }));
+                            awaitFree(context, "account:1");
+                        }));
     }
 
     @Test

@@ -36,9 +36,10 @@ class ClientHealthTest {
                 NemconDataSource orders = NemconDataSource.builder(nemcon, "orders")
                         .url("jdbc:h2:" + folder.resolve("orders"))
                         .build()) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> ParticipantAgent.of(nemcon).vitals().stream()
-                    .anyMatch(signs -> signs.resource().equals(orders.name())
-                            && signs.work().rounds() > 0));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ParticipantAgent.of(nemcon).vitals().stream()
+                            .anyMatch(signs -> signs.resource().equals(orders.name())
+                                    && signs.work().rounds() > 0));
             assertThat(health.isUp()).isTrue();
             return health.details(nemcon);
         }

@@ -58,9 +58,11 @@ class RiskObservationTest {
                 .containsEntry("id", KIND.id())
                 .containsEntry("subject", "orders")
                 .containsEntry("status", "refused")
-                .hasEntrySatisfying("message", message -> assertThat(message)
-                        .asString()
-                        .contains("two servers accept writes", "Name one writable server"));
+                .hasEntrySatisfying(
+                        "message",
+                        message -> assertThat(message)
+                                .asString()
+                                .contains("two servers accept writes", "Name one writable server"));
     }
 
     @Test

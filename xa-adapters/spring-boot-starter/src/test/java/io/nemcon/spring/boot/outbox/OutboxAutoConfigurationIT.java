@@ -60,8 +60,8 @@ class OutboxAutoConfigurationIT {
 
     @Test
     void messagesAreDeliveredIfTheDataSourceIsWrappedAndDoesNotUnwrap() {
-        requireDelivery(application.withInitializer(
-                context -> context.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+        requireDelivery(application.withInitializer(context -> context.getBeanFactory()
+                .addBeanPostProcessor(new BeanPostProcessor() {
                     @Override
                     public Object postProcessAfterInitialization(Object bean, String name) {
                         return bean instanceof DataSource database ? new Opaque(database) : bean;
@@ -215,8 +215,9 @@ class OutboxAutoConfigurationIT {
 
     @Test
     void aConcurrencyOutOfRangeIsRefusedByName() {
-        application.withPropertyValues("nemcon.outbox.concurrency=0").run(context -> assertThat(
-                        context.getStartupFailure())
-                .hasStackTraceContaining("nemcon.outbox.concurrency: the concurrency of an outbox must be"));
+        application
+                .withPropertyValues("nemcon.outbox.concurrency=0")
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("nemcon.outbox.concurrency: the concurrency of an outbox must be"));
     }
 }

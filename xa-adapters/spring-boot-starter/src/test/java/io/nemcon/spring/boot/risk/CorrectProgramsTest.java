@@ -131,9 +131,11 @@ class CorrectProgramsTest {
 
     @Test
     void aFailedLoginIsCountedAlthoughItsMethodThrowsACheckedException() {
-        assertStores(List.of("failed login"), context -> assertThatExceptionOfType(WrongPassword.class)
-                .isThrownBy(context.getBean(Shop.class)::logIn)
-                .satisfies(thrown -> assertThat(thrown).hasNoSuppressedExceptions()));
+        assertStores(
+                List.of("failed login"),
+                context -> assertThatExceptionOfType(WrongPassword.class)
+                        .isThrownBy(context.getBean(Shop.class)::logIn)
+                        .satisfies(thrown -> assertThat(thrown).hasNoSuppressedExceptions()));
     }
 
     @Test
@@ -146,9 +148,11 @@ class CorrectProgramsTest {
 
     @Test
     void anAuditRowInANewTransactionSurvivesTheRollbackOfItsCaller() {
-        assertStores(List.of("audit"), context -> assertThatIllegalStateException()
-                .isThrownBy(context.getBean(Shop.class)::failAfterAnAudit)
-                .withMessage("sold out"));
+        assertStores(
+                List.of("audit"),
+                context -> assertThatIllegalStateException()
+                        .isThrownBy(context.getBean(Shop.class)::failAfterAnAudit)
+                        .withMessage("sold out"));
     }
 
     @Test

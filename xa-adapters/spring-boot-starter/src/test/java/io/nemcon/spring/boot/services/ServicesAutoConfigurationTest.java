@@ -84,9 +84,12 @@ class ServicesAutoConfigurationTest {
 
     @Test
     void aNameThatCanNotBeOneStopsTheApplication() {
-        application.withPropertyValues("nemcon.services.called=http://stock").run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("nemcon.services.called: 'http://stock' is not a valid name for a service"));
+        application
+                .withPropertyValues("nemcon.services.called=http://stock")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining(
+                                "nemcon.services.called: 'http://stock' is not a valid name for a service"));
     }
 
     static class OwnManagerWithJpa {

@@ -23,8 +23,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -168,8 +166,10 @@ class MovedCommitsTest {
                     .isThrownBy(() -> callAndCommit(context, booking))
                     .withMessageContaining(KEY);
             assertThatExceptionOfType(RollbackException.class)
-                    .isThrownBy(() -> callAndCommit(context, () -> assertThatExceptionOfType(RiskRefusedException.class)
-                            .isThrownBy(booking::run)));
+                    .isThrownBy(() -> callAndCommit(
+                            context,
+                            () -> assertThatExceptionOfType(RiskRefusedException.class)
+                                    .isThrownBy(booking::run)));
 
             assertThat(accounts.count()).isZero();
             assertThat(risks(context)).extracting(Risk::key).containsExactly(KEY);
@@ -252,7 +252,6 @@ class MovedCommitsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void aVirtualThreadIsListedAsNotCheckedAndLeavesTheMethodToTheNextCall() {
         withTwoManagers.run(context -> {
             Accounts accounts = context.getBean(Accounts.class);

@@ -96,8 +96,15 @@ class SpringCloudClientsIT {
 
         // Spring Cloud 2025.0 sends no token when it sets the status, so the test sends that request itself.
         String maintenance = "http://" + follower + "/v1/agent/service/maintenance/{id}?enable={drains}&token=" + TOKEN;
-        runScenario(settings, heartbeats, (application, drains) -> new RestTemplate()
-                .put(maintenance, null, application.getBean(Registration.class).getInstanceId(), drains));
+        runScenario(
+                settings,
+                heartbeats,
+                (application, drains) -> new RestTemplate()
+                        .put(
+                                maintenance,
+                                null,
+                                application.getBean(Registration.class).getInstanceId(),
+                                drains));
     }
 
     /** @param ofSouth more settings for the provider that drains */

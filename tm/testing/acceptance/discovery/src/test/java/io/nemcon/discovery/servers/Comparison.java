@@ -36,9 +36,11 @@ record Comparison(String real, String node, Pattern ignored) {
     /** Waits until the answers are the same, because the real servers show a change only a little later. */
     void read(String... paths) {
         for (String path : paths) {
-            await().atMost(TIMEOUT).pollDelay(Duration.ZERO).untilAsserted(() -> assertThat(ask(node, "GET", path, ""))
-                    .as("GET " + path)
-                    .containsExactlyInAnyOrderElementsOf(ask(real, "GET", path, "")));
+            await().atMost(TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .untilAsserted(() -> assertThat(ask(node, "GET", path, ""))
+                            .as("GET " + path)
+                            .containsExactlyInAnyOrderElementsOf(ask(real, "GET", path, "")));
         }
     }
 

@@ -47,9 +47,10 @@ class ManyFallSilentIT extends EndToEnd {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             List<RegisteredInstance> there = left.registry().instances(ManySessions.SERVICE);
             assertThat(there).hasSize(14); // 30 percent of 20 may go within a minute
-            assertThat(there).filteredOn(RegisteredInstance::suspect).hasSize(4).allSatisfy(one -> assertThat(
-                            one.key().id())
-                    .startsWith("crowd"));
+            assertThat(there)
+                    .filteredOn(RegisteredInstance::suspect)
+                    .hasSize(4)
+                    .allSatisfy(one -> assertThat(one.key().id()).startsWith("crowd"));
         });
         assertThat(left.registry().choose(ManySessions.SERVICE).key().id())
                 .as("who gets work")

@@ -167,9 +167,10 @@ class ForwardingIT extends EndToEnd {
         teardown.add(Nemcon.open(shop()));
         NemconShell operator = new NemconShell("--nodes", nodes.addresses(), "--secret-file", secretFile.toString());
 
-        eventually().untilAsserted(() -> assertThat(operator.expect(5, "status", "--check"))
-                .contains("Some clients reach the leader only through")
-                .contains(nodes.address(follower) + " cannot reach " + nodes.address(other)));
+        eventually()
+                .untilAsserted(() -> assertThat(operator.expect(5, "status", "--check"))
+                        .contains("Some clients reach the leader only through")
+                        .contains(nodes.address(follower) + " cannot reach " + nodes.address(other)));
 
         nodes.link("shop", leader).become(LinkState.CLEAR);
         nodes.link("tm" + follower, other).become(LinkState.CLEAR);

@@ -95,8 +95,11 @@ class GroupIdentityIT extends EndToEnd {
         nodes.start(0, AT_ONCE);
         nodes.start(1, AT_ONCE);
 
-        eventually().untilAsserted(() -> assertThat(status())
-                .contains("The group has not been founded", "Start " + nodes.address(2) + ", or correct group.nodes"));
+        eventually()
+                .untilAsserted(() -> assertThat(status())
+                        .contains(
+                                "The group has not been founded",
+                                "Start " + nodes.address(2) + ", or correct group.nodes"));
         nodes.start(2);
         eventually().untilAsserted(() -> assertThat(status()).contains("from the data folder of " + nodes.address(2)));
         assertThat(List.of(nodes.node(0), nodes.node(1)))
@@ -128,11 +131,13 @@ class GroupIdentityIT extends EndToEnd {
         nodes.start(0);
         nodes.start(1);
 
-        eventually().untilAsserted(() -> assertThat(status())
-                .contains(
-                        nodes.address(0) + " has lost its data folder", nodes.address(1) + " has lost its data folder")
-                .contains("from the data folder of " + nodes.address(2), "--restore-from")
-                .doesNotContain("Nothing is lost", "Wait a few seconds"));
+        eventually()
+                .untilAsserted(() -> assertThat(status())
+                        .contains(
+                                nodes.address(0) + " has lost its data folder",
+                                nodes.address(1) + " has lost its data folder")
+                        .contains("from the data folder of " + nodes.address(2), "--restore-from")
+                        .doesNotContain("Nothing is lost", "Wait a few seconds"));
         assertThat(new NemconShell("--nodes", nodes.address(2), "--timeout", "2s").expect(3, "group", "found"))
                 .contains("the group exists already");
 
@@ -183,8 +188,9 @@ class GroupIdentityIT extends EndToEnd {
         Nemcon shop = connect(nodes.addresses(), "shop");
         long before = nextToken(shop);
         nodes.loseDisk(emptied);
-        eventually().untilAsserted(() -> assertThat(operator().expect(1, "member", "replace", address))
-                .contains("start it with an empty"));
+        eventually()
+                .untilAsserted(() -> assertThat(operator().expect(1, "member", "replace", address))
+                        .contains("start it with an empty"));
         nodes.start(emptied, MANUAL);
         eventually().untilAsserted(() -> assertThat(status()).contains("nemcon member replace " + address));
 
@@ -336,8 +342,9 @@ class GroupIdentityIT extends EndToEnd {
     void theFirstNodeOfAGrownGroupFoundsNoSecondOneAfterItHasLostItsDisk() throws Exception {
         String alone = growFromOneNode();
         String first = nodes.address(0);
-        eventually().untilAsserted(() -> assertThat(status())
-                .contains(first + " is still configured as a group of its own", "group.founding=manual"));
+        eventually()
+                .untilAsserted(() -> assertThat(status())
+                        .contains(first + " is still configured as a group of its own", "group.founding=manual"));
 
         nodes.loseDisk(0);
         nodes.start(0, alone);
@@ -369,8 +376,9 @@ class GroupIdentityIT extends EndToEnd {
         eventually().until(() -> nodes.node(0).ledgerNode().groupId() != 0);
         for (String asked : List.of(nodes.addresses(), nodes.address(0), nodes.address(1))) {
             NemconShell shell = new NemconShell("--nodes", asked, "--timeout", "3s");
-            eventually().untilAsserted(() -> assertThat(shell.expect(5, "status", "--check"))
-                    .contains("The nodes belong to more than one group"));
+            eventually()
+                    .untilAsserted(() -> assertThat(shell.expect(5, "status", "--check"))
+                            .contains("The nodes belong to more than one group"));
         }
     }
 

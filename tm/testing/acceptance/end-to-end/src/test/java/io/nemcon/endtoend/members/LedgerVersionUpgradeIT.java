@@ -70,8 +70,9 @@ class LedgerVersionUpgradeIT extends EndToEnd {
                 replace(node, VersionedNode.WITH_LOCKS);
                 awaitUpgraded(node);
             }
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(shop.lock())
-                    .contains("node " + observer.address() + " knows only 14: upgrade it"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(shop.lock())
+                            .contains("node " + observer.address() + " knows only 14: upgrade it"));
             awaitSaid("Ledger version in force (supported by all nodes): 14", "member", "list");
             awaitSaid("14, supports 15", "status");
 

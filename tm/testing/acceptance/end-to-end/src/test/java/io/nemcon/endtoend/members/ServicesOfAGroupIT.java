@@ -95,10 +95,11 @@ class ServicesOfAGroupIT extends EndToEnd {
             eventually().until(() -> directory.instances().size() == 1);
             SessionId first = directory.choose().session();
             end(first);
-            eventually().untilAsserted(() -> assertThat(directory.instances())
-                    .singleElement()
-                    .extracting(RegisteredInstance::session)
-                    .isNotEqualTo(first));
+            eventually()
+                    .untilAsserted(() -> assertThat(directory.instances())
+                            .singleElement()
+                            .extracting(RegisteredInstance::session)
+                            .isNotEqualTo(first));
             eventually().until(own::isRegistered);
         }
         try (Nemcon other = client("other")) {

@@ -80,13 +80,15 @@ class DeliveredToKafkaIT {
         }
 
         String of = "{resource=\"" + login.database() + "\"} ";
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(ask("/metrics"))
-                .contains(
-                        "nemcon_outbox_delivered_total" + of + "1",
-                        "nemcon_outbox_active" + of + "1",
-                        "nemcon_outbox_healthy" + of + "0",
-                        "nemcon_outbox_waiting" + of + "1",
-                        "nemcon_outbox_failing" + of + "1"));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(ask("/metrics"))
+                        .contains(
+                                "nemcon_outbox_delivered_total" + of + "1",
+                                "nemcon_outbox_active" + of + "1",
+                                "nemcon_outbox_healthy" + of + "0",
+                                "nemcon_outbox_waiting" + of + "1",
+                                "nemcon_outbox_failing" + of + "1"));
         assertThat(ask("/health"))
                 .contains(
                         "\"healthy\":false",

@@ -252,8 +252,9 @@ class FailoverAndRestoreIT extends Comparison {
             boolean inGroup = run.decidedBy() == DecidedBy.GROUP;
             eventually().until(() -> run.incidentList().split(Run.HELD, -1).length - 1 == (inGroup ? 2 : 1));
             run.declareRestore("--several-databases");
-            eventually().until(() -> run.incidentList()
-                    .contains(inGroup ? "orders has a prepared branch" : "orders has the decision row"));
+            eventually()
+                    .until(() -> run.incidentList()
+                            .contains(inGroup ? "orders has a prepared branch" : "orders has the decision row"));
 
             run.resolve("commit");
             eventually().until(() -> !run.hasIncident(Run.HELD));

@@ -53,8 +53,9 @@ public final class Instance implements AutoCloseable {
     /** Answers each line of standard input with one line. Arguments: name, node, who decides, time to live. */
     public static void main(String[] arguments) throws InterruptedException {
         BlockingQueue<String> commands = new LinkedBlockingQueue<>();
-        ParentPipe.listen(line -> ControlProtocol.handleCommand(line, commands::add), () -> Runtime.getRuntime()
-                .halt(1));
+        ParentPipe.listen(
+                line -> ControlProtocol.handleCommand(line, commands::add),
+                () -> Runtime.getRuntime().halt(1));
         Instance instance =
                 new Instance(arguments[0], arguments[1], DecidedBy.valueOf(arguments[2]), Duration.parse(arguments[3]));
         while (true) {

@@ -235,9 +235,9 @@ final class Run implements AutoCloseable {
         Map<String, String> before = new HashMap<>();
         survivor.resources().forEach(resource -> before.put(resource, lastScan(resource)));
         endAnotherSession();
-        before.forEach(
-                (resource, scan) -> eventually().alias("a scan of " + resource).until(() -> !lastScan(resource)
-                        .equals(scan)));
+        before.forEach((resource, scan) -> eventually()
+                .alias("a scan of " + resource)
+                .until(() -> !lastScan(resource).equals(scan)));
         expected.add(last);
         observed.add(observe());
     }

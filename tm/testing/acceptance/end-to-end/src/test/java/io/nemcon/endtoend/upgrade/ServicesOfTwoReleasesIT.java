@@ -54,8 +54,9 @@ class ServicesOfTwoReleasesIT {
         assertThat(served()).as("right after the commit of this release").containsExactly("newer", "newer", "older");
 
         assertThat(run(older + "/" + newer + "/" + older + "/?commit")).isEqualTo(204);
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(served())
-                .containsExactly("newer", "newer", "newer", "older", "older", "older"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(served()).containsExactly("newer", "newer", "newer", "older", "older", "older"));
     }
 
     private int start(String name, JvmLaunch launch) throws IOException, SQLException {

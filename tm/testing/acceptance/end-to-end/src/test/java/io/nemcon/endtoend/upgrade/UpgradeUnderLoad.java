@@ -78,10 +78,13 @@ abstract class UpgradeUnderLoad extends EndToEnd {
         for (BankApplication application : running) {
             application.awaitReady(TIMEOUT);
             int wanted = application.transfers(ObservedOutcome.COMMITTED).size() + COMMITS_PER_PHASE;
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                            application.transfers(ObservedOutcome.COMMITTED).size())
-                    .as(() -> "commits " + phase + "; " + application.process().obituary())
-                    .isGreaterThanOrEqualTo(wanted));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(application
+                                    .transfers(ObservedOutcome.COMMITTED)
+                                    .size())
+                            .as(() -> "commits " + phase + "; "
+                                    + application.process().obituary())
+                            .isGreaterThanOrEqualTo(wanted));
             System.out.println(phase + ": " + application.process().name() + " has " + wanted + " commits or more");
         }
     }

@@ -169,7 +169,8 @@ class CdiIT {
     @Test
     void workOutsideOfNemconsTransactionsIsRefused() {
         assertThatThrownBy(shop::orderWithoutTheAnnotation)
-                .isInstanceOfSatisfying(SQLException.class, refused -> assertThat(refused.getSQLState())
-                        .isEqualTo("25000"));
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        refused -> assertThat(refused.getSQLState()).isEqualTo("25000"));
     }
 }

@@ -129,8 +129,9 @@ class MyBatisIT {
                 mapper.add(order);
                 assertThat(order.id).isEqualTo(i + 1L);
             }
-            assertThat(mapper.items()).hasSize(2).allSatisfy(item -> assertThat(item.ids)
-                    .hasSize(10));
+            assertThat(mapper.items())
+                    .hasSize(2)
+                    .allSatisfy(item -> assertThat(item.ids).hasSize(10));
             int rows = 0;
             try (Cursor<Order> cursor = mapper.all()) {
                 for (Order order : cursor) {

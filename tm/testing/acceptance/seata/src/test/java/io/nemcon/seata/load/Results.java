@@ -40,9 +40,11 @@ final class Results {
                 .forEach(threads -> table.append(format("%20s", threads + (threads == 1 ? " thread" : " threads"))));
         table.append(format("%18s%n", "failed requests"));
         options.systems().forEach(system -> table.append(row(system)));
-        options.systems().stream().filter(SystemName::isNemcon).forEach(ours -> options.systems().stream()
-                .filter(other -> !other.isNemcon())
-                .forEach(other -> table.append(ratios(ours, other))));
+        options.systems().stream()
+                .filter(SystemName::isNemcon)
+                .forEach(ours -> options.systems().stream()
+                        .filter(other -> !other.isNemcon())
+                        .forEach(other -> table.append(ratios(ours, other))));
         return table.toString();
     }
 

@@ -106,8 +106,9 @@ class JdbcTransactionsIT {
         both.expect(
                 DuplicateKeyException.class,
                 List.of(),
-                run -> run.in(PROPAGATION_REQUIRED, status -> run.jdbc()
-                        .update("insert into sale (id, receipt) values (1, 7), (2, 7)")));
+                run -> run.in(
+                        PROPAGATION_REQUIRED,
+                        status -> run.jdbc().update("insert into sale (id, receipt) values (1, 7), (2, 7)")));
     }
 
     /** Without Nemcon this commit returns normally, although PostgreSQL has rolled back. */

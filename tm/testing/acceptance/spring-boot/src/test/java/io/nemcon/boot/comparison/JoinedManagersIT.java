@@ -276,8 +276,11 @@ class JoinedManagersIT {
                     in(run, "second", propagation, inner -> {
                         ways.forEach(way ->
                                 assertThatThrownBy(way::run).hasStackTraceContaining("'firstManager' was suspended"));
-                        in(run, "first", PROPAGATION_REQUIRES_NEW, own -> entities(run, "first")
-                                .persist(new Sale(2)));
+                        in(
+                                run,
+                                "first",
+                                PROPAGATION_REQUIRES_NEW,
+                                own -> entities(run, "first").persist(new Sale(2)));
                     });
                     entities(run, "first").persist(new Sale(3));
                 }));
@@ -329,15 +332,17 @@ class JoinedManagersIT {
                             () -> in(
                                     run,
                                     "first",
-                                    outer -> DATABASES.forEach(
-                                            database -> in(run, database, inner -> entities(run, database)
-                                                    .persist(new Sale(1))))));
+                                    outer -> DATABASES.forEach(database -> in(
+                                            run,
+                                            database,
+                                            inner -> entities(run, database).persist(new Sale(1))))));
                     serve(
                             service,
                             caller,
-                            () -> in(run, "second", status -> entities(run, "second")
-                                    .find(Sale.class, 1)
-                                    .price++));
+                            () -> in(
+                                    run,
+                                    "second",
+                                    status -> entities(run, "second").find(Sale.class, 1).price++));
                     if (commits) {
                         caller.userTransaction().commit();
                     } else {
@@ -385,9 +390,12 @@ class JoinedManagersIT {
             in(run, "second", outer -> {
                 in(run, "first", inner -> {
                     first.update("insert into sale (id) values (1)");
-                    in(run, "second", PROPAGATION_REQUIRES_NEW, own -> assertThatThrownBy(
-                                    () -> first.update("insert into sale (id) values (2)"))
-                            .hasStackTraceContaining("'firstManager' was suspended"));
+                    in(
+                            run,
+                            "second",
+                            PROPAGATION_REQUIRES_NEW,
+                            own -> assertThatThrownBy(() -> first.update("insert into sale (id) values (2)"))
+                                    .hasStackTraceContaining("'firstManager' was suspended"));
                 });
                 outer.setRollbackOnly();
             });

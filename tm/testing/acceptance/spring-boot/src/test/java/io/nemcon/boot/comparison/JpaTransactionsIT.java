@@ -138,15 +138,18 @@ class JpaTransactionsIT {
 
         @Test
         void workOnTheSessionsConnectionIsPartOfTheTransaction() {
-            both.expect(List.of(1, 1), List.of(), run -> run.transaction().execute(status -> {
-                status.setRollbackOnly();
-                int inserted = entities(run).unwrap(Session.class).doReturningWork(connection -> {
-                    try (Statement statement = connection.createStatement()) {
-                        return statement.executeUpdate("insert into sale (id) values (1)");
-                    }
-                });
-                return List.of(inserted, run.jdbc().queryForObject("select count(*) from sale", Integer.class));
-            }));
+            both.expect(
+                    List.of(1, 1),
+                    List.of(),
+                    run -> run.transaction().execute(status -> {
+                        status.setRollbackOnly();
+                        int inserted = entities(run).unwrap(Session.class).doReturningWork(connection -> {
+                            try (Statement statement = connection.createStatement()) {
+                                return statement.executeUpdate("insert into sale (id) values (1)");
+                            }
+                        });
+                        return List.of(inserted, run.jdbc().queryForObject("select count(*) from sale", Integer.class));
+                    }));
         }
 
         @Test

@@ -321,10 +321,14 @@ class OwnDataSourcesIT {
     void aDataSourceWhoseSettingsCanBeReadKeepsThemAndCanPrepare(String kind) throws SQLException {
         try (Comparison both = Comparison.of(OnePool.class, Applications.WITHOUT_JPA, "kind=" + kind)) {
             both.expect(ArithmeticException.class, List.of("1:0", "2:0"), OwnDataSourcesIT::commitOneAndFailInTheNext);
-            both.expect("till 5MB", List.of(), run -> run.transaction().execute(status -> run.jdbc()
-                    .queryForObject(
-                            "select current_setting('application_name') || ' ' || current_setting('work_mem')",
-                            String.class)));
+            both.expect(
+                    "till 5MB",
+                    List.of(),
+                    run -> run.transaction()
+                            .execute(status -> run.jdbc()
+                                    .queryForObject(
+                                            "select current_setting('application_name') || ' ' || current_setting('work_mem')",
+                                            String.class)));
             assertThatThrownBy(() -> new Run(both.with()).in(PROPAGATION_REQUIRED, status -> {
                         Run run = new Run(both.with());
                         run.sell(1);

@@ -156,8 +156,9 @@ class PersistenceUnitsIT {
                 UnitWithItsOwnPool.class, true, "spring.datasource.url=${second.url}", "disguised=true")) {
             Run run = new Run(shop);
             run.sell(7);
-            run.in(PROPAGATION_REQUIRED, status -> assertThat(entities(run).find(Sale.class, 7))
-                    .isNotNull());
+            run.in(
+                    PROPAGATION_REQUIRED,
+                    status -> assertThat(entities(run).find(Sale.class, 7)).isNotNull());
 
             assertThatThrownBy(() -> commitOneAndFailInTheNext(run))
                     .hasStackTraceContaining("nemcon.datasource.entitymanagerfactory.mode=local");
@@ -228,10 +229,12 @@ class PersistenceUnitsIT {
                 Applications.start(UnitWithDialect.class, true, BOOTS_POOL, "prepares=true", managers)) {
             Run run = new Run(shop);
 
-            run.in(PROPAGATION_REQUIRED, status -> assertThat(entities(run)
-                            .createNativeQuery("select current_setting('shop.tenant')")
-                            .getSingleResult())
-                    .isEqualTo("north"));
+            run.in(
+                    PROPAGATION_REQUIRED,
+                    status -> assertThat(entities(run)
+                                    .createNativeQuery("select current_setting('shop.tenant')")
+                                    .getSingleResult())
+                            .isEqualTo("north"));
         }
         assertThat(output).doesNotContain("overrides beginTransaction");
     }
@@ -261,8 +264,9 @@ class PersistenceUnitsIT {
         try (ConfigurableApplicationContext shop = Applications.start(UnitBuiltByHand.class, true, BOOTS_POOL)) {
             Run run = new Run(shop);
             run.sell(7);
-            run.in(PROPAGATION_REQUIRED, status -> assertThat(entities(run).find(Sale.class, 7))
-                    .isNotNull());
+            run.in(
+                    PROPAGATION_REQUIRED,
+                    status -> assertThat(entities(run).find(Sale.class, 7)).isNotNull());
 
             assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> {
                         run.sell(8);
@@ -494,8 +498,9 @@ class PersistenceUnitsIT {
             Run run = new Run(shop);
             List<Runnable> transactions = List.of(
                     () -> run.in(PROPAGATION_REQUIRED, status -> entities(run).persist(new Sale(1))),
-                    () -> assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> entities(run)
-                                    .persist(new Sale(1))))
+                    () -> assertThatThrownBy(() -> run.in(
+                                    PROPAGATION_REQUIRED,
+                                    status -> entities(run).persist(new Sale(1))))
                             .isInstanceOf(DataIntegrityViolationException.class),
                     () -> run.in(PROPAGATION_REQUIRED, status -> {
                         assertThat(entities(run)
@@ -525,17 +530,20 @@ class PersistenceUnitsIT {
             Run run = new Run(shop);
 
             assertThat(salesOfTenant(run, () -> {
-                        run.in(PROPAGATION_REQUIRED, status -> assertThat(
-                                        entities(run).find(Sale.class, 1))
-                                .isNull());
+                        run.in(
+                                PROPAGATION_REQUIRED,
+                                status -> assertThat(entities(run).find(Sale.class, 1))
+                                        .isNull());
                         assertThatThrownBy(() -> commitOneAndFailInTheNext(run))
                                 .hasStackTraceContaining("its connection for the tenant 'north' takes no part");
                         run.outside()
                                 .execute("create function north.sell() returns int language sql as"
                                         + " 'insert into north.sale (id) values (9) returning id'");
-                        assertThatThrownBy(() -> run.in(PROPAGATION_REQUIRED, status -> entities(run)
-                                        .createNativeQuery("select sell()")
-                                        .getSingleResult()))
+                        assertThatThrownBy(() -> run.in(
+                                        PROPAGATION_REQUIRED,
+                                        status -> entities(run)
+                                                .createNativeQuery("select sell()")
+                                                .getSingleResult()))
                                 .hasStackTraceContaining("its connection for the tenant 'north' takes no part");
                         assertThat(new JdbcTemplate(shop.getBean(Hidden.class).pool())
                                         .queryForObject("select current_schema()", String.class))

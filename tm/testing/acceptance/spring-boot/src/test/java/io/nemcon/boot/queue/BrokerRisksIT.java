@@ -114,8 +114,9 @@ class BrokerRisksIT {
 
     @Test
     void aListenerStartsWithAndWithoutXa() {
-        withoutXa().withBean(Shipping.class).run(context -> assertThat(risksOf(context))
-                .isEmpty());
+        withoutXa()
+                .withBean(Shipping.class)
+                .run(context -> assertThat(risksOf(context)).isEmpty());
         withXa().withBean(Shipping.class)
                 .run(context -> assertThat(risksOf(context)).isEmpty());
     }

@@ -73,8 +73,9 @@ class ListenerLocksIT {
                 (MessageListener) message -> bookUnderALock());
         await().atMost(SOON).until(() -> restarts.get() > 2 * Broker.DELIVERIES);
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContaining("refused risk lock-released-early"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("refused risk lock-released-early"));
         assertThat(application.handled()).isEmpty();
 
         refused.shutdown();

@@ -142,9 +142,10 @@ class ListenersIT {
 
     private static void awaitRows(ConfigurableApplicationContext application) {
         JdbcTemplate database = application.getBean(JdbcTemplate.class);
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        database.queryForList("SELECT number FROM ordered ORDER BY number", Integer.class))
-                .isEqualTo(SENT));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(
+                                database.queryForList("SELECT number FROM ordered ORDER BY number", Integer.class))
+                        .isEqualTo(SENT));
     }
 
     @Test

@@ -119,8 +119,9 @@ class ObservedIT {
         assertThat(all)
                 .extracting(SpanData::getName)
                 .contains("work", "branch prepare orders", "branch prepare stock", "branch commit orders");
-        assertThat(all).filteredOn(one -> one != tx).allMatch(one -> one.getParentSpanId()
-                .equals(tx.getSpanId()));
+        assertThat(all)
+                .filteredOn(one -> one != tx)
+                .allMatch(one -> one.getParentSpanId().equals(tx.getSpanId()));
         assertThat(tx.getAttributes().asMap().toString()).contains("committed");
     }
 

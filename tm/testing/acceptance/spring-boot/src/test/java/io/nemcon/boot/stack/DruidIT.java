@@ -235,8 +235,9 @@ class DruidIT {
                 }
             });
 
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(shop.bean(Background.class).events)
-                    .contains("ordered", "tick"));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () -> assertThat(shop.bean(Background.class).events).contains("ordered", "tick"));
         }
     }
 

@@ -402,8 +402,9 @@ class RoutersIT {
                             "create table shop.item (id int primary key)");
             Database.Place primary = shopOn(source);
             Database.Place replica = shopOn(copy);
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> replica.items()
-                    .isEmpty());
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> replica.items().isEmpty());
 
             try (Shop shop =
                     start(Pools.routing(Map.of("first", Pools.hikari(primary), "second", Pools.hikari(replica))))) {

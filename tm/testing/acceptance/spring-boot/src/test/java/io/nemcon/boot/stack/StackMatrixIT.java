@@ -237,16 +237,23 @@ class StackMatrixIT {
                             .execute(database == Database.MYSQL ? "select sleep(1.1)" : "select pg_sleep(1.1)");
                     return side.shop.add(2);
                 }));
-        assertThatThrownBy(() -> withinOneSecond(with, () -> await().pollInSameThread()
-                        .until(() -> catchThrowable(() -> with.shop.jdbc().execute("select 1")), Objects::nonNull)))
+        assertThatThrownBy(() -> withinOneSecond(
+                        with,
+                        () -> await().pollInSameThread()
+                                .until(
+                                        () -> catchThrowable(
+                                                () -> with.shop.jdbc().execute("select 1")),
+                                        Objects::nonNull)))
                 .isInstanceOf(UnexpectedRollbackException.class)
                 .hasMessageContaining("timed out");
-        Function<Side, Object> slowQuery = side -> withinOneSecond(side, () -> side.shop
-                .mapper(ExecutorType.SIMPLE)
-                .query(
-                        database == Database.MYSQL
-                                ? "select count(*) from item for update"
-                                : "select count(*) from (select id from item for update) locked"));
+        Function<Side, Object> slowQuery = side -> withinOneSecond(
+                side,
+                () -> side.shop
+                        .mapper(ExecutorType.SIMPLE)
+                        .query(
+                                database == Database.MYSQL
+                                        ? "select count(*) from item for update"
+                                        : "select count(*) from (select id from item for update) locked"));
         for (Side side : List.of(without, with)) {
             side.first.direct().execute("insert into item (id) values (1)");
             side.first.direct().execute((ConnectionCallback<Object>) other -> {

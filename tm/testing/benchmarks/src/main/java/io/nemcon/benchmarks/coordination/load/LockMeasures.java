@@ -18,8 +18,10 @@ record LockMeasures(CoordinationPlan plan) {
             MeasuringProcess.say(end.byKilling());
         }
         if (plan.measuresHeld()) {
-            Spread.measureHeld(plan, plan::openLocks, (session, i) -> session.lock("held-" + i)
-                    .acquire());
+            Spread.measureHeld(
+                    plan,
+                    plan::openLocks,
+                    (session, i) -> session.lock("held-" + i).acquire());
         }
     }
 

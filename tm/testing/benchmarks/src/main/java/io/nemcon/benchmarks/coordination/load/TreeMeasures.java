@@ -35,9 +35,11 @@ record TreeMeasures(CoordinationPlan plan) {
             Spread.measureHeld(
                     plan, this::connect, (client, i) -> client.create().forPath("/held-" + i, data));
         }
-        measure("tree-create", (client, own) -> client.create()
-                .withMode(CreateMode.PERSISTENT_SEQUENTIAL)
-                .forPath(own + "/node-", data)); // last, because it leaves many nodes behind
+        measure(
+                "tree-create",
+                (client, own) -> client.create()
+                        .withMode(CreateMode.PERSISTENT_SEQUENTIAL)
+                        .forPath(own + "/node-", data)); // last, because it leaves many nodes behind
     }
 
     private CuratorFramework connect() throws Exception {

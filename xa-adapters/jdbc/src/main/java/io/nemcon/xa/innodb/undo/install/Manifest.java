@@ -77,8 +77,9 @@ final class Manifest {
                         .with("newTables", LeftOut.UNKNOWN)
                         .with(
                                 "triggersCount",
-                                tables.stream().allMatch(table -> table.triggers()
-                                                .isEmpty())
+                                tables.stream()
+                                                .allMatch(table ->
+                                                        table.triggers().isEmpty())
                                         ? PLAIN
                                         : "FALSE")
                         .text());

@@ -130,14 +130,16 @@ public record AppTrigger(
         }
         return mayFail
                 || !uses.isEmpty() && !sessionVariables.isEmpty()
-                || !uses.stream().allMatch(used -> guarded.stream()
-                        .anyMatch(table -> table.name().equals(used) && isJournal(table)));
+                || !uses.stream()
+                        .allMatch(used ->
+                                guarded.stream().anyMatch(table -> table.name().equals(used) && isJournal(table)));
     }
 
     /** Whether the table has no triggers, and no key but one that the server numbers. */
     private static boolean isJournal(WatchedTable table) {
         return table.triggers().isEmpty()
-                && table.keys().stream().allMatch(key -> key.parts().stream()
-                        .anyMatch(part -> part.column().autoIncrement()));
+                && table.keys().stream()
+                        .allMatch(key -> key.parts().stream()
+                                .anyMatch(part -> part.column().autoIncrement()));
     }
 }

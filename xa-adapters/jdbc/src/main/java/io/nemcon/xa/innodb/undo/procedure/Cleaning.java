@@ -86,20 +86,23 @@ public final class Cleaning {
      * otherwise a writer could become the victim of a deadlock. MySQL can't skip at once, and waits for a second.
      */
     private static String keys(Dialect dialect, WatchedTable table) {
-        return SqlPieces.join(kept(table), "\n", kept -> SqlTemplate.of("cleaning.sql", "cleanKeys")
-                .with(
-                        "deleteKeys",
-                        dialect.impatient(
-                                "DELETE FROM " + kept + " WHERE nemcon_tx = " + dialect.of("kept", "tx") + ";"))
-                .with(
-                        "forEachBranch",
-                        dialect.each(
-                                "kept",
-                                List.of("tx"),
-                                "SELECT DISTINCT k.nemcon_tx AS tx FROM " + kept
-                                        + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"))
-                .with("endBranch", dialect.endEach("kept"))
-                .text());
+        return SqlPieces.join(
+                kept(table),
+                "\n",
+                kept -> SqlTemplate.of("cleaning.sql", "cleanKeys")
+                        .with(
+                                "deleteKeys",
+                                dialect.impatient(
+                                        "DELETE FROM " + kept + " WHERE nemcon_tx = " + dialect.of("kept", "tx") + ";"))
+                        .with(
+                                "forEachBranch",
+                                dialect.each(
+                                        "kept",
+                                        List.of("tx"),
+                                        "SELECT DISTINCT k.nemcon_tx AS tx FROM " + kept
+                                                + " k LEFT JOIN nemcon_branch b ON b.tx = k.nemcon_tx AND b.state IN ('V', 'U') WHERE b.tx IS NULL LIMIT branches_max"))
+                        .with("endBranch", dialect.endEach("kept"))
+                        .text());
     }
 
     private static List<String> kept(WatchedTable table) {

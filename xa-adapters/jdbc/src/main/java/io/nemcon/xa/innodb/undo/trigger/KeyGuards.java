@@ -162,8 +162,10 @@ final class KeyGuards {
      */
     private String keyTaken(UniqueKey key, @Nullable String when) {
         String gone = Names.gone(table, key);
-        String shown = SqlPieces.join(key.parts(), ", ", part -> part.column()
-                .shown("NEW." + part.column().quoted()));
+        String shown = SqlPieces.join(
+                key.parts(),
+                ", ",
+                part -> part.column().shown("NEW." + part.column().quoted()));
         String what = "CONCAT('key ', LEFT(CONCAT_WS(', ', " + shown + "), 60), "
                 + SqlPieces.text(" of " + table.name()) + ")";
         return onlyIf(

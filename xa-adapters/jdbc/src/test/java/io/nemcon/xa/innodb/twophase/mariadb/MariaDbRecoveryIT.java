@@ -61,8 +61,9 @@ class MariaDbRecoveryIT extends MariaDbTest {
                 .filteredOn(Objects::nonNull)
                 .containsExactly(id);
         assertThat(listed).extracting(Listed::text).contains(InnoDbXid.literal(id), otherFormat);
-        assertThat(listed).hasSize(4).allSatisfy(one -> assertThat(one.preparedAgoMs())
-                .isNotNegative());
+        assertThat(listed)
+                .hasSize(4)
+                .allSatisfy(one -> assertThat(one.preparedAgoMs()).isNotNegative());
         assertThat(listed).filteredOn(one -> one.branch() == null).allSatisfy(one -> {
             assertThat(registrar.resource("orders").commit(one)).contains("Nemcon does not commit or roll it back");
             assertThat(registrar.resource("orders").rollback(one)).contains("Nemcon does not commit or roll it back");

@@ -82,11 +82,13 @@ class EmbeddedIncidentsIT {
 
         backup.taken.getNow(null).restore();
 
-        eventually().untilAsserted(() -> assertThatThrownBy(() -> order(3))
-                .hasMessageContainingAll("is suspended by incident", "nemcon.incidents()"));
-        eventually().untilAsserted(() -> assertThat(nemcon.incidents().open())
-                .extracting(Incident::kind)
-                .contains("RESOURCE_SET_BACK", "FORGOTTEN_BRANCH"));
+        eventually()
+                .untilAsserted(() -> assertThatThrownBy(() -> order(3))
+                        .hasMessageContainingAll("is suspended by incident", "nemcon.incidents()"));
+        eventually()
+                .untilAsserted(() -> assertThat(nemcon.incidents().open())
+                        .extracting(Incident::kind)
+                        .contains("RESOURCE_SET_BACK", "FORGOTTEN_BRANCH"));
     }
 
     @AfterEach
