@@ -31,7 +31,7 @@ if "%~1"=="server" set "FLAGS=-XX:+ExitOnOutOfMemoryError -XX:FreqInlineSize=50 
 if "%~1"=="agent" set "MAIN=io.nemcon.cli.MainCommand"
 if "%~1"=="agent" set "FLAGS=-XX:+ExitOnOutOfMemoryError -Dnemcon.log.level=INFO"
 if "%~1"=="demo" set "FLAGS="
-"%JAVA%" %FLAGS% %NEMCON_JAVA_OPTS% -cp "%LIBRARIES%" %MAIN% %*
+"%JAVA%" --enable-native-access=ALL-UNNAMED %FLAGS% %NEMCON_JAVA_OPTS% -cp "%LIBRARIES%" %MAIN% %*
 exit /b %ERRORLEVEL%
 
 :needs_unix

@@ -18,5 +18,5 @@ if "%~1"=="demo" (
     set "MAIN=io.nemcon.demo.Launcher"
 )
 if defined NEMCON_CLASSPATH set "LIBRARIES=%LIBRARIES%;%NEMCON_CLASSPATH%"
-"%JAVA%" %FLAGS% %NEMCON_JAVA_OPTS% -cp "%LIBRARIES%" %MAIN% %*
+"%JAVA%" --enable-native-access=ALL-UNNAMED %FLAGS% %NEMCON_JAVA_OPTS% -cp "%LIBRARIES%" %MAIN% %*
 exit /b %ERRORLEVEL%

@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,18 @@ class PropagatingHttpClientTest {
         return HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path))
                 .POST(HttpRequest.BodyPublishers.ofString("x"));
+    }
+
+    @Test
+    void aShutdownReachesTheWrappedClient() throws Exception {
+        HttpClient client = PropagatingHttpClient.of(plain, propagation, any -> true);
+        assertThat(client.isTerminated()).isFalse();
+
+        client.shutdown();
+
+        assertThat(client.awaitTermination(Duration.ofMinutes(1))).isTrue();
+        assertThat(client.isTerminated()).isTrue();
+        assertThat(plain.isTerminated()).isTrue();
     }
 
     @Test

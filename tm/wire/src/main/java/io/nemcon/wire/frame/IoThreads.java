@@ -2,12 +2,13 @@ package io.nemcon.wire.frame;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
@@ -24,16 +25,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class IoThreads {
 
     private static final long STOP_MS = 2_000;
-    private static final boolean NATIVE = Epoll.isAvailable();
+
+    /** The server's jar has it, beside that for ARM. An attempt to load it without that jar makes the JVM warn. */
+    private static final String NATIVE_LIBRARY =
+            "META-INF/native/libio_nemcon_wire_shaded_netty_transport_native_epoll_x86_64.so";
+
+    private static final boolean NATIVE =
+            IoThreads.class.getClassLoader().getResource(NATIVE_LIBRARY) != null && Epoll.isAvailable();
 
     private IoThreads() {}
 
-    /**
-     * Creates event loops. Netty 4.1 has these classes too, and Netty 4.2 has deprecated them: so this works with both.
-     */
-    @SuppressWarnings("deprecation")
     public static EventLoopGroup create(String role, int threads) {
-        return NATIVE ? new EpollEventLoopGroup(threads, factory(role)) : new NioEventLoopGroup(threads, factory(role));
+        return new MultiThreadIoEventLoopGroup(
+                threads, factory(role), NATIVE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
     public static Class<? extends ServerChannel> serverSocket() {

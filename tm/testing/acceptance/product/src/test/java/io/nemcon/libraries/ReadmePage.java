@@ -57,7 +57,9 @@ final class ReadmePage implements AutoCloseable {
 
         String all = project.resolve("target/classes") + File.pathSeparator + classPath;
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        MavenFolder.run(project, List.of(java, "-cp", all, "Order"));
+        assertThat(MavenFolder.run(project, List.of(java, "-cp", all, "Order")))
+                .as("warnings of the JVM")
+                .doesNotContain("WARNING:");
 
         assertThat(number("orders", "SELECT count(*) FROM item_ordered")).isEqualTo(before + 1);
         assertThat(number("stock", "SELECT pieces FROM item")).isEqualTo(10 - before - 1);
