@@ -19,7 +19,6 @@ import static io.nemcon.simulation.fault.FaultKind.REPEAT;
 import static io.nemcon.simulation.fault.FaultKind.SLOW_NETWORK;
 import static io.nemcon.simulation.fault.FaultKind.SNAPSHOT;
 import static io.nemcon.simulation.fault.FaultKind.STALE_LEADER;
-import static io.nemcon.simulation.fault.FaultKind.STANDBY_LAGS;
 import static io.nemcon.simulation.fault.FaultKind.STANDBY_PROMOTED;
 import static io.nemcon.simulation.fault.FaultKind.TREE_FAILS;
 import static io.nemcon.simulation.fault.FaultKind.WALL_CLOCK;
@@ -148,9 +147,9 @@ final class ScenarioCatalogue {
                         .injectEvery(8_000, COMMIT_PREPARED, fault(DATABASE_CRASH, 6_000), fault(KILL_APP, 500));
             case AGENT_COMMITS_UNDECIDED_BRANCHES ->
                 scenario(
-                                "agents scan while a vote is outstanding",
-                                lastingSeconds(40).withStandbyDatabases().maxThinkTimeMs(100))
-                        .injectEvery(20_000, PREPARE, fault(STANDBY_LAGS, 15_000));
+                                "owner dies before its last resource commits",
+                                lastingSeconds(10).withLastResource())
+                        .injectEvery(2_500, PREPARE, fault(KILL_APP, 500).afterCommandIsSent());
 
             // Scenarios for the ledger, leader changes and reads.
             case SESSIONS_OF_ONE_LOG_ENTRY_SHARE_ID, RESULTS_OF_BATCHED_COMMANDS_SWAPPED ->

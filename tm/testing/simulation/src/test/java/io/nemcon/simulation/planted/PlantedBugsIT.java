@@ -48,6 +48,7 @@ class PlantedBugsIT {
                 "BROKERS_COMMIT_BESIDE_DATABASES",
                 "BROKERS_IGNORE_DATABASES_OF_SERVICES",
                 "AGENT_COMMITS_BROKERS_AT_ONCE",
+                "AGENT_COMMITS_UNDECIDED_BRANCHES",
                 "WRITING_BRANCH_VOTES_READ_ONLY",
                 "ZNODE_REMOVED_WHILE_PINNED_BY_LOCK"
             })
