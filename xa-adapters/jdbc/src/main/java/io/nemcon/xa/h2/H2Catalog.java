@@ -26,6 +26,9 @@ final class H2Catalog {
             "SELECT COLUMN_NAME, DATA_TYPE_SQL(TABLE_SCHEMA, TABLE_NAME, 'TABLE', DTD_IDENTIFIER)"
                     + " FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION";
 
+    private static final String SELECT_COMMENT =
+            "SELECT REMARKS FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ?";
+
     private static final String SELECT_COLUMN_DEFAULTS =
             "SELECT COLUMN_NAME, COLUMN_DEFAULT FROM INFORMATION_SCHEMA.COLUMNS"
                     + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND COLUMN_DEFAULT IS NOT NULL";
@@ -173,6 +176,13 @@ final class H2Catalog {
     /** Returns the column names and types of the table's view of decided rows, or an empty map if there is no view. */
     Map<String, String> viewColumns(TableInfo table) throws SQLException {
         return columns(toCatalogCase(H2DecidedRowsView.SCHEMA), viewNameOf(table));
+    }
+
+    /** Whether the table has the view of decided rows that this build would create. */
+    boolean hasCurrentView(TableInfo table) throws SQLException {
+        return viewColumns(table).equals(table.columns())
+                && queryRows(SELECT_COMMENT, toCatalogCase(H2DecidedRowsView.SCHEMA), viewNameOf(table))
+                        .contains(List.of(H2DecidedRowsView.VERSION));
     }
 
     /** Returns the column names and types of the table that stores this table's row images. */

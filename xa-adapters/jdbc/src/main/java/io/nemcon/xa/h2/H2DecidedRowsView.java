@@ -14,6 +14,9 @@ final class H2DecidedRowsView {
 
     static final String SCHEMA = "NEMCON_SETTLED";
 
+    /** The view's comment. An installation replaces a view that has another one. */
+    static final String VERSION = "version 2";
+
     /**
      * Joins each undecided branch to its row images, by the range of sequence numbers that the trigger assigns to the
      * branch.
@@ -52,7 +55,7 @@ final class H2DecidedRowsView {
         String undecided = FROM_UNDECIDED_IMAGES.formatted(imageTable);
         return new Step(
                 table.displayName() + " without the changes of undecided transactions",
-                "CREATE VIEW " + quoted(name) + " AS SELECT "
+                "CREATE VIEW " + quoted(name) + " COMMENT '" + VERSION + "' AS SELECT "
                         + joinColumns(columns, ", ", one -> "T." + H2Names.quoted(one))
                         + " FROM "
                         + table.quotedName() + " T WHERE ("
@@ -62,14 +65,29 @@ final class H2DecidedRowsView {
                         + "I.OP <> 'D') UNION ALL SELECT "
                         + joinColumns(columns, ", ", one -> imageColumn("I", "OLD_", one))
                         + undecided
-                        + "I.OP <> 'I' AND NOT EXISTS (SELECT 1 FROM " + imageTable
-                        + " E WHERE E.SEQ BETWEEN B.TX * 1048576 AND I.SEQ - 1 AND E.OP <> 'D' AND "
-                        + joinColumns(
-                                columns,
-                                " AND ",
-                                one -> imageColumn("E", "NEW_", one) + " IS NOT DISTINCT FROM "
-                                        + imageColumn("I", "OLD_", one))
-                        + ")");
+                        + "I.OP <> 'I' AND " + wasThereBefore());
+    }
+
+    /**
+     * Returns the condition that the old row of image I was in the table before its branch, and that no earlier image has it
+     * too. The versions are counted, because H2 reports the changes of one statement and its cascades in no useful order.
+     */
+    private String wasThereBefore() {
+        String ofBranch = " FROM " + imageTable + " E WHERE E.SEQ BETWEEN B.TX * 1048576 AND ";
+        String removes = "E.OP <> 'I' AND " + equalsOldRow(one -> imageColumn("E", "OLD_", one));
+        String adds = "E.OP <> 'D' AND " + equalsOldRow(one -> imageColumn("E", "NEW_", one));
+        String isThereNow = equalsOldRow(one -> "C." + H2Names.quoted(one));
+        return "NOT EXISTS (SELECT 1" + ofBranch + "I.SEQ - 1 AND " + removes + ")"
+                + " AND (SELECT COUNT(*) FROM " + table.quotedName() + " C WHERE " + isThereNow + ")"
+                + " + (SELECT COUNT(*) FILTER (WHERE " + removes + ") - COUNT(*) FILTER (WHERE " + adds + ")"
+                + ofBranch + "B.TX * 1048576 + 1048575) > 0";
+    }
+
+    private String equalsOldRow(Function<String, String> column) {
+        return joinColumns(
+                table.columns().keySet(),
+                " AND ",
+                one -> column.apply(one) + " IS NOT DISTINCT FROM " + imageColumn("I", "OLD_", one));
     }
 
     private static String imageColumn(String alias, String prefix, String name) {

@@ -55,8 +55,8 @@ final class H2UndoSchema implements UndoSchema {
                             : new H2UndoScript(table, table.guardNumber(), view)
                                     .adaptToColumnChanges(
                                             catalog.imageColumns(table),
-                                            catalog.viewColumns(table),
                                             catalog.columnDefaults(table),
+                                            catalog.hasCurrentView(table),
                                             catalog.hasUndoTrigger(table)));
         }
         notes.addAll(catalog.foreignKeyWarnings(chosen));

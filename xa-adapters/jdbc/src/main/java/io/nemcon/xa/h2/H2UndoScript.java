@@ -143,13 +143,12 @@ final class H2UndoScript {
      * images of undecided branches get the current value of a new column, since those branches did not change it.
      *
      * @param imageColumns the columns of the existing image table
-     * @param viewColumns the columns of the existing view; empty if there is no view
      * @param defaults the column defaults, for the images of rows that no longer exist
      */
     List<Step> adaptToColumnChanges(
             Map<String, String> imageColumns,
-            Map<String, String> viewColumns,
             Map<String, String> defaults,
+            boolean hasCurrentView,
             boolean hasTrigger) {
         List<Step> steps = new ArrayList<>();
         Set<String> obsolete = new LinkedHashSet<>(imageColumns.keySet());
@@ -170,7 +169,7 @@ final class H2UndoScript {
             }
         }
         obsolete.forEach(image -> steps.add(alterImageTable("DROP COLUMN " + H2Names.quoted(image))));
-        if (!steps.isEmpty() || !viewColumns.equals(table.columns())) {
+        if (!steps.isEmpty() || !hasCurrentView) {
             steps.add(0, H2DecidedRowsView.drop(view.name())); // H2 cannot drop a column that a view uses.
             steps.add(view.create());
         }

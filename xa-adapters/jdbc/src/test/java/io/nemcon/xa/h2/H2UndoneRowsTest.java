@@ -43,6 +43,12 @@ class H2UndoneRowsTest extends H2UndoFixture {
                 List.of("update people set boss = 3 where id = 2", "delete from people where id = 1"),
                 List.of("update people set id = id + 10"),
                 List.of("update swaps set id = 3 - id"),
+                List.of("update journaled set id = 3 - id"), // The rows differ only in their keys.
+                List.of(
+                        "update swaps set v = 'c'",
+                        "update swaps set v = 'a'",
+                        "update swaps set v = 'd' where id = 1"),
+                List.of("update swaps set v = v", "update swaps set v = v"),
                 List.of(
                         "update swaps set id = 3 - id",
                         "update swaps set id = id + 1",
@@ -112,6 +118,18 @@ class H2UndoneRowsTest extends H2UndoFixture {
         undo(branch);
         assertAllRowsEqual(before);
         assertThat(queryAsString("select count(*) from nemcon.image_1")).isEqualTo("0");
+    }
+
+    @Test
+    void anInstallationReplacesTheViewOfAnEarlierBuild() throws SQLException {
+        List<String> before = dumpAllRows();
+        runSql("drop view nemcon_settled.swaps", "create view nemcon_settled.swaps as select * from swaps");
+
+        install();
+
+        var branch = executeAndPrepare(dataSource, "update swaps set v = 'c'");
+        assertThat(dumpDecidedRows()).isEqualTo(before);
+        undo(branch);
     }
 
     /** Returns the rows of all tables, read through the views that hide undecided changes. */
