@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Puts the audit into words, a page at a time. */
-final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> {
+final class AuditQueries {
 
     /** @param outcome what came of it where it was not refused */
-    record Words(String what, String subject, boolean done, String outcome) {}
+    private record Words(String what, String subject, boolean done, String outcome) {}
 
     private final Ledger ledger;
 
@@ -32,7 +32,7 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
             boolean wanted = (query.after() == 0 || said.row() < query.after())
                     && said.lastMs() >= query.sinceMs()
                     && said.command().who().toLowerCase(Locale.ROOT).contains(who);
-            Words words = wanted ? said.command().body().accept(this) : null;
+            Words words = wanted ? describe(said.command().body()) : null;
             if (words != null && words.what().startsWith(query.what())) {
                 if (rows.size() == query.limit()) {
                     return new Answer.Audit(true, rows, true);
@@ -58,21 +58,38 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
                 accepted ? words.outcome() : "refused: " + said.refusal());
     }
 
-    @Override
-    public Words resolve(OperatorCommand.Resolve command) {
+    private Words describe(OperatorCommand command) {
+        return switch (command) {
+            case OperatorCommand.Resolve resolve -> resolve(resolve);
+            case OperatorCommand.CloseIncident close -> closeIncident(close);
+            case OperatorCommand.DeclareRestore declare -> declareRestore(declare);
+            case OperatorCommand.BindResource bind -> bindResource(bind);
+            case OperatorCommand.ReleaseLock release ->
+                new Words("lock release", release.lock().value(), true, "taken from its holders");
+            case OperatorCommand.RemoveResource remove ->
+                new Words(
+                        "resource remove",
+                        remove.resource().value(),
+                        true,
+                        remove.settled() ? "removed; what was left counts as settled" : "removed");
+            case OperatorCommand.RemoveInstance remove ->
+                new Words("service remove", remove.instance().toString(), true, "removed");
+            case OperatorCommand.Note note -> new Words(note.what(), note.subject(), note.done(), note.outcome());
+        };
+    }
+
+    private static Words resolve(OperatorCommand.Resolve command) {
         String decision = command.decision() == Decision.COMMIT ? "commit" : "rollback";
         return new Words("tx resolve " + decision, command.gtrid().toString(), true, "decided");
     }
 
-    @Override
-    public Words closeIncident(OperatorCommand.CloseIncident command) {
+    private Words closeIncident(OperatorCommand.CloseIncident command) {
         IncidentInfo incident = ledger.incidents.find(command.incident()); // kept for a while after it was closed
         String about = incident == null ? "" : ": " + incident.kind() + " of " + incident.resource();
         return new Words("incident close", String.valueOf(command.incident()), true, "closed" + about);
     }
 
-    @Override
-    public Words declareRestore(OperatorCommand.DeclareRestore command) {
+    private static Words declareRestore(OperatorCommand.DeclareRestore command) {
         String outcome = switch (command.scope()) {
             case ONLY_THIS_DATABASE -> "only this database was restored: its held branches are committed";
             case SEVERAL_DATABASES -> "several databases were restored: operators decide the held branches";
@@ -80,35 +97,10 @@ final class AuditQueries implements OperatorCommand.Visitor<AuditQueries.Words> 
         return new Words("incident restored", String.valueOf(command.incident()), true, outcome);
     }
 
-    @Override
-    public Words bindResource(OperatorCommand.BindResource command) {
+    private static Words bindResource(OperatorCommand.BindResource command) {
         String outcome = command.server() == OperatorCommand.BindResource.ANY
                 ? "every server is admitted"
                 : "server " + command.server() + " is the primary";
         return new Words("resource bind", command.resource().value(), true, outcome);
-    }
-
-    @Override
-    public Words releaseLock(OperatorCommand.ReleaseLock command) {
-        return new Words("lock release", command.lock().value(), true, "taken from its holders");
-    }
-
-    @Override
-    public Words removeResource(OperatorCommand.RemoveResource command) {
-        return new Words(
-                "resource remove",
-                command.resource().value(),
-                true,
-                command.settled() ? "removed; what was left counts as settled" : "removed");
-    }
-
-    @Override
-    public Words removeInstance(OperatorCommand.RemoveInstance command) {
-        return new Words("service remove", command.instance().toString(), true, "removed");
-    }
-
-    @Override
-    public Words note(OperatorCommand.Note command) {
-        return new Words(command.what(), command.subject(), command.done(), command.outcome());
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Carries out the commands about the group and its sessions, and passes on a session's requests, each exactly once. */
-final class CommandRunner implements Command.Visitor<Result> {
+final class CommandRunner {
 
     private final Ledger ledger;
 
@@ -23,8 +23,25 @@ final class CommandRunner implements Command.Visitor<Result> {
         this.ledger = ledger;
     }
 
-    @Override
-    public Result formGroup(Command.FormGroup command) {
+    Result run(Command command) {
+        return switch (command) {
+            case Command.FormGroup form -> formGroup(form);
+            case Command.LeaderStarted started -> leaderStarted(started);
+            case Command.OpenSession open -> openSession(open);
+            case Command.EndSession end -> endSession(end);
+            case Command.FromOperator operator -> fromOperator(operator);
+            case Command.FromSession request -> fromSession(request);
+            case Command.ForgetExpired forget -> forgetExpired(forget);
+            case Command.ExpireInstances _ -> new Expiry(ledger).run() ? new Result.Done() : new Result.NotApplicable();
+            case Command.UpdateForeign update -> new ForeignInstances(ledger).update(update);
+            case Command.EndLockDelays _ -> endLockDelays();
+            case Command.RaiseVersion raise -> raiseVersion(raise);
+            case Command.NoteHash _ -> noteHash();
+            case Command.CompareHash compare -> compareHash(compare);
+        };
+    }
+
+    private Result formGroup(Command.FormGroup command) {
         if (ledger.group != null) {
             return new Result.NotApplicable();
         }
@@ -33,15 +50,13 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result leaderStarted(Command.LeaderStarted command) {
+    private Result leaderStarted(Command.LeaderStarted unused) {
         ledger.registry.renewAll(ledger.timeMs);
         ledger.locks.renewDelays(ledger.newId(), ledger.timeMs);
         return new Result.Done();
     }
 
-    @Override
-    public Result openSession(Command.OpenSession command) {
+    private Result openSession(Command.OpenSession command) {
         if (ledger.group == null) {
             return new Result.Refused("the group is not formed yet");
         }
@@ -77,8 +92,7 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Result.SessionOpened(session.id);
     }
 
-    @Override
-    public Result endSession(Command.EndSession command) {
+    private Result endSession(Command.EndSession command) {
         Session session = ledger.sessions.find(command.session());
         if (session == null) {
             return new Result.NotApplicable();
@@ -103,8 +117,7 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result fromOperator(Command.FromOperator command) {
+    private Result fromOperator(Command.FromOperator command) {
         Result result = new OperatorRunner(ledger, command).run();
         if (ledger.version >= LedgerVersions.WITH_AUDIT) {
             String refusal = result instanceof Result.Refused refused ? refused.why() : "";
@@ -113,16 +126,15 @@ final class CommandRunner implements Command.Visitor<Result> {
         return result;
     }
 
-    @Override
-    public Result fromSession(Command.FromSession command) {
+    private Result fromSession(Command.FromSession command) {
         RequestHeader header = command.header();
         Session session = ledger.sessions.find(header.session());
         if (session == null || !session.alive()) {
-            return command.body().accept(new RequestRunner(ledger, header, null));
+            return new RequestRunner(ledger, header, null).run(command.body());
         }
         session.noteAcknowledged(header.acknowledged()); // first, because it may make room for this request's result
         Result result = header.number() == RequestHeader.IDEMPOTENT
-                ? command.body().accept(new RequestRunner(ledger, header, session))
+                ? new RequestRunner(ledger, header, session).run(command.body())
                 : once(session, header, command);
         session.noteWatermark(header.watermark());
         ledger.abortedBelow(session.id, session.watermark, Reason.BELOW_WATERMARK);
@@ -145,7 +157,7 @@ final class CommandRunner implements Command.Visitor<Result> {
             return new Result.Refused("limit resultsPerSessionMax of " + Limits.RESULTS_PER_SESSION_MAX
                     + " reached: the session acknowledges nothing");
         }
-        Result result = command.body().accept(new RequestRunner(ledger, header, session));
+        Result result = new RequestRunner(ledger, header, session).run(command.body());
         session.results.put(header.number(), new Session.Kept(requestHash, result));
         return result;
     }
@@ -158,8 +170,7 @@ final class CommandRunner implements Command.Visitor<Result> {
                 .value();
     }
 
-    @Override
-    public Result forgetExpired(Command.ForgetExpired command) {
+    private Result forgetExpired(Command.ForgetExpired command) {
         Set<SessionId> beingAsked = ledger.settlements.owners();
         ledger.searches.addOwnersTo(beingAsked);
         Predicate<Session> due = session -> session.unfinished == 0
@@ -188,16 +199,6 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result expireInstances(Command.ExpireInstances command) {
-        return new Expiry(ledger).run() ? new Result.Done() : new Result.NotApplicable();
-    }
-
-    @Override
-    public Result updateForeign(Command.UpdateForeign command) {
-        return new ForeignInstances(ledger).update(command);
-    }
-
     /**
      * Opens an incident for a resource that nobody scans: all outcomes since its last scan would be kept for ever. The
      * next scan closes it. One for each call, because ids of incidents are made of the command's position.
@@ -219,14 +220,12 @@ final class CommandRunner implements Command.Visitor<Result> {
         }
     }
 
-    @Override
-    public Result endLockDelays(Command.EndLockDelays command) {
+    private Result endLockDelays() {
         ledger.locks.endDelays(ledger.newId(), ledger.timeMs);
         return new Result.Done();
     }
 
-    @Override
-    public Result raiseVersion(Command.RaiseVersion command) {
+    private Result raiseVersion(Command.RaiseVersion command) {
         if (command.version() <= ledger.version) {
             return new Result.NotApplicable();
         }
@@ -235,15 +234,13 @@ final class CommandRunner implements Command.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result noteHash(Command.NoteHash command) {
+    private Result noteHash() {
         ledger.notedIndex = ledger.index;
         ledger.notedHash = ledger.hash();
         return new Result.Done();
     }
 
-    @Override
-    public Result compareHash(Command.CompareHash command) {
+    private Result compareHash(Command.CompareHash command) {
         if (command.atIndex() != ledger.notedIndex) {
             return new Result.NotApplicable(); // restored from a snapshot since
         }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not chosen: agents that ask the database themselves, because each would need a login there; an abort by the group
  * that the database has to respect, because its commit would have to ask the group first.
  */
-final class DeciderRunner implements DeciderCommand.Visitor<Result> {
+final class DeciderRunner {
 
     /** Databases that an incident names, so that its text stays within its limit. */
     private static final int NAMES_MAX = 10;
@@ -55,8 +55,26 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         this.alive = alive;
     }
 
-    @Override
-    public Result decidesIn(DeciderCommand.DecidesIn command) {
+    Result run(DeciderCommand command) {
+        return switch (command) {
+            case DeciderCommand.DecidesIn decides -> decidesIn(decides);
+            case DeciderCommand.DecidesNoMore noMore -> decidesNoMore(noMore);
+            case DeciderCommand.Admitted admitted -> admitted(admitted);
+            case DeciderCommand.Reached reached -> reached(reached);
+            case DeciderCommand.Unreported unreported -> unreported(unreported);
+            case DeciderCommand.Settle settle -> settle(settle);
+            case DeciderCommand.ServerFound found ->
+                alive == null ? new Result.SessionEnded(sender) : new PrimaryRules(ledger).found(alive, found);
+            case DeciderCommand.Counted counted -> counted(counted);
+            case DeciderCommand.Settled settled -> settled(settled);
+            case DeciderCommand.Committed committed -> committed(committed);
+            case DeciderCommand.KeepsLocks keeps -> keepsLocks(keeps);
+            case DeciderCommand.LookedThrough looked -> lookedThrough(looked);
+            case DeciderCommand.UsedDatabases used -> usedDatabases(used);
+        };
+    }
+
+    private Result decidesIn(DeciderCommand.DecidesIn command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -84,8 +102,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     }
 
     /** Questions that are open already go on waiting for the resource: its agents still answer them. */
-    @Override
-    public Result decidesNoMore(DeciderCommand.DecidesNoMore command) {
+    private Result decidesNoMore(DeciderCommand.DecidesNoMore command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -94,8 +111,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
     }
 
     /** Counts for an ended session too, because its process may live and go on with its transactions. */
-    @Override
-    public Result admitted(DeciderCommand.Admitted command) {
+    private Result admitted(DeciderCommand.Admitted command) {
         Session session = ledger.sessions.find(sender);
         if (session != null) {
             new ServerRestarts(ledger).admitted(session, command);
@@ -103,8 +119,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return alive == null ? new Result.SessionEnded(sender) : new Result.Done();
     }
 
-    @Override
-    public Result reached(DeciderCommand.Reached command) {
+    private Result reached(DeciderCommand.Reached command) {
         Resources.Resource resource = ledger.resources.find(command.resource());
         if (resource != null
                 && ledger.incidents.setBack(resource.name) == null
@@ -115,8 +130,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result unreported(DeciderCommand.Unreported command) {
+    private Result unreported(DeciderCommand.Unreported command) {
         new ServerRestarts(ledger).unreported(command);
         return new Result.Done();
     }
@@ -129,8 +143,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         }
     }
 
-    @Override
-    public Result settle(DeciderCommand.Settle command) {
+    private Result settle(DeciderCommand.Settle command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -233,13 +246,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return question.silent;
     }
 
-    @Override
-    public Result serverFound(DeciderCommand.ServerFound command) {
-        return alive == null ? new Result.SessionEnded(sender) : new PrimaryRules(ledger).found(alive, command);
-    }
-
-    @Override
-    public Result counted(DeciderCommand.Counted command) {
+    private Result counted(DeciderCommand.Counted command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -252,8 +259,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return accepted ? new Result.Done() : new Result.NotApplicable();
     }
 
-    @Override
-    public Result settled(DeciderCommand.Settled command) {
+    private Result settled(DeciderCommand.Settled command) {
         Result stale = new PrimaryRules(ledger).refusalOfAnswer(command.decider(), sender);
         if (stale != null) {
             return stale;
@@ -281,8 +287,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         wake(decision == Decision.COMMIT ? committed(gtrid, List.of(), null, false) : abortForGood(gtrid));
     }
 
-    @Override
-    public Result committed(DeciderCommand.Committed command) {
+    private Result committed(DeciderCommand.Committed command) {
         List<ResourceName> wanted = new ArrayList<>();
         ServerRestarts restarts = new ServerRestarts(ledger);
         for (DeciderCommand.CommittedThere one : command.transactions()) {
@@ -378,8 +383,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         open(ledger, incident);
     }
 
-    @Override
-    public Result keepsLocks(DeciderCommand.KeepsLocks command) {
+    private Result keepsLocks(DeciderCommand.KeepsLocks command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -394,8 +398,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result lookedThrough(DeciderCommand.LookedThrough command) {
+    private Result lookedThrough(DeciderCommand.LookedThrough command) {
         Result stale = new PrimaryRules(ledger).refusalOfAnswer(command.resource(), sender);
         if (stale != null) {
             return stale;
@@ -404,8 +407,7 @@ final class DeciderRunner implements DeciderCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result usedDatabases(DeciderCommand.UsedDatabases command) {
+    private Result usedDatabases(DeciderCommand.UsedDatabases command) {
         command.gtrids().forEach(gtrid -> new UsedDatabases(ledger).reported(gtrid, command.resources()));
         return new Result.Done();
     }

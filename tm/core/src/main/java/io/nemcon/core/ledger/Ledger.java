@@ -112,7 +112,7 @@ public final class Ledger {
         List<Result> results = new ArrayList<>(entry.commands().size());
         CommandRunner runner = new CommandRunner(this);
         for (position = 0; position < entry.commands().size(); position++) {
-            results.add(entry.commands().get(position).accept(runner));
+            results.add(runner.run(entry.commands().get(position)));
         }
         return new Applied(results, effects);
     }

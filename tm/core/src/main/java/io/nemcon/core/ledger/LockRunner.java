@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out a session's requests about locks. */
-final class LockRunner implements LockCommand.Visitor<Result> {
+final class LockRunner {
 
     private final Ledger ledger;
     private final SessionId sender;
@@ -29,8 +29,18 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         this.alive = alive;
     }
 
-    @Override
-    public Result acquire(LockCommand.Acquire command) {
+    Result run(LockCommand command) {
+        return switch (command) {
+            case LockCommand.Acquire acquire -> acquire(acquire);
+            case LockCommand.AcquireJoined joined -> acquireJoined(joined);
+            case LockCommand.Release release -> release(release);
+            case LockCommand.Reserve reserve -> reserve(reserve);
+            case LockCommand.Announce announce -> announce(announce);
+            case LockCommand.AskBack ask -> askBack(ask);
+        };
+    }
+
+    private Result acquire(LockCommand.Acquire command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -50,8 +60,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         return claim(claim, command.waits());
     }
 
-    @Override
-    public Result acquireJoined(LockCommand.AcquireJoined command) {
+    private Result acquireJoined(LockCommand.AcquireJoined command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -126,8 +135,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
     /**
      * Gives claims up. A request of a released claim may still be on its way: it is answered as a repeat from now on.
      */
-    @Override
-    public Result release(LockCommand.Release command) {
+    private Result release(LockCommand.Release command) {
         if (alive == null) {
             return new Result.Done(); // its end gave them up
         }
@@ -144,8 +152,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result reserve(LockCommand.Reserve command) {
+    private Result reserve(LockCommand.Reserve command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -161,8 +168,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
      * Keeps locks for announced branches. The outcome is looked up first: a copy that comes after the decision changes
      * nothing.
      */
-    @Override
-    public Result announce(LockCommand.Announce command) {
+    private Result announce(LockCommand.Announce command) {
         Gtrid gtrid = command.gtrid();
         Outcome outcome = ledger.outcome(gtrid);
         if (outcome != Outcome.PENDING) {
@@ -205,8 +211,7 @@ final class LockRunner implements LockCommand.Visitor<Result> {
         return "";
     }
 
-    @Override
-    public Result askBack(LockCommand.AskBack command) {
+    private Result askBack(LockCommand.AskBack command) {
         Lock lock = ledger.locks.find(command.lock());
         List<Effect.LockAskedBack.Holder> holders = lock == null
                 ? List.of()

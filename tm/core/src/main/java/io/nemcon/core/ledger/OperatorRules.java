@@ -38,7 +38,7 @@ import java.util.List;
  * <p>The table's last two rows are for transactions that a database may have committed by its own decision: the
  * databases are being asked, or nobody had a reason to ask them.
  */
-final class OperatorRules implements OperatorCommand.Visitor<String> {
+final class OperatorRules {
 
     private final Ledger ledger;
     private final Command.FromOperator command;
@@ -49,11 +49,18 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
     }
 
     String refusal() {
-        return command.body().accept(this);
+        return switch (command.body()) {
+            case OperatorCommand.Resolve resolve -> resolve(resolve);
+            case OperatorCommand.CloseIncident close -> closeIncident(close);
+            case OperatorCommand.DeclareRestore declare -> new HeldBranches(ledger).refusalOf(declare);
+            case OperatorCommand.BindResource bind -> new PrimaryRules(ledger).refusalOf(bind);
+            case OperatorCommand.ReleaseLock release -> releaseLock(release);
+            case OperatorCommand.RemoveResource remove -> new ResourceRemoval(ledger, remove).refusal();
+            case OperatorCommand.RemoveInstance _, OperatorCommand.Note _ -> "";
+        };
     }
 
-    @Override
-    public String resolve(OperatorCommand.Resolve resolve) {
+    private String resolve(OperatorCommand.Resolve resolve) {
         Gtrid gtrid = resolve.gtrid();
         if (!gtrid.group().equals(ledger.group)) {
             return "tx " + gtrid + " belongs to group " + gtrid.group() + ", this is group " + ledger.group
@@ -141,8 +148,7 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
         return branches;
     }
 
-    @Override
-    public String closeIncident(OperatorCommand.CloseIncident close) {
+    private String closeIncident(OperatorCommand.CloseIncident close) {
         IncidentInfo incident = ledger.incidents.find(close.incident());
         if (incident == null) {
             return "incident " + close.incident()
@@ -159,18 +165,7 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
         return "incident " + close.incident() + " was closed before, by " + closing.who() + ": " + closing.why();
     }
 
-    @Override
-    public String declareRestore(OperatorCommand.DeclareRestore declare) {
-        return new HeldBranches(ledger).refusalOf(declare);
-    }
-
-    @Override
-    public String bindResource(OperatorCommand.BindResource bind) {
-        return new PrimaryRules(ledger).refusalOf(bind);
-    }
-
-    @Override
-    public String releaseLock(OperatorCommand.ReleaseLock release) {
+    private String releaseLock(OperatorCommand.ReleaseLock release) {
         Lock lock = ledger.locks.find(release.lock());
         if (lock == null || lock.holders().isEmpty()) {
             return "nobody holds lock " + release.lock();
@@ -186,21 +181,6 @@ final class OperatorRules implements OperatorCommand.Visitor<String> {
                     + ": the next holder would read rows that still change. Agents finish them, see 'nemcon tx show';"
                     + " 'nemcon tx resolve' rolls back one that is not decided";
         }
-        return "";
-    }
-
-    @Override
-    public String removeResource(OperatorCommand.RemoveResource remove) {
-        return new ResourceRemoval(ledger, remove).refusal();
-    }
-
-    @Override
-    public String removeInstance(OperatorCommand.RemoveInstance remove) {
-        return "";
-    }
-
-    @Override
-    public String note(OperatorCommand.Note note) {
         return "";
     }
 

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Carries out operators' commands that {@link OperatorRules} has accepted. */
-final class OperatorRunner implements OperatorCommand.Visitor<Result> {
+final class OperatorRunner {
 
     private final Ledger ledger;
     private final Command.FromOperator command;
@@ -35,11 +35,22 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
 
     Result run() {
         String refusal = new OperatorRules(ledger, command).refusal();
-        return refusal.isEmpty() ? command.body().accept(this) : new Result.Refused(refusal);
+        if (!refusal.isEmpty()) {
+            return new Result.Refused(refusal);
+        }
+        return switch (command.body()) {
+            case OperatorCommand.Resolve resolve -> resolve(resolve);
+            case OperatorCommand.ReleaseLock release -> releaseLock(release);
+            case OperatorCommand.CloseIncident close -> closeIncident(close);
+            case OperatorCommand.DeclareRestore declare -> declareRestore(declare);
+            case OperatorCommand.BindResource bind -> bindResource(bind);
+            case OperatorCommand.RemoveResource remove -> removeResource(remove);
+            case OperatorCommand.RemoveInstance remove -> removeInstance(remove);
+            case OperatorCommand.Note _ -> new Result.Done(); // keeps nothing: the audit has every command
+        };
     }
 
-    @Override
-    public Result resolve(OperatorCommand.Resolve resolve) {
+    private Result resolve(OperatorCommand.Resolve resolve) {
         Gtrid gtrid = resolve.gtrid();
         if (new HeldBranches(ledger).awaitsOperator(gtrid)) {
             decideAgain(gtrid, resolve.decision());
@@ -152,8 +163,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
      * more. If other sessions have joined transactions that may rely on it, their work may be seen before the decision:
      * the lock is kept until then.
      */
-    @Override
-    public Result releaseLock(OperatorCommand.ReleaseLock release) {
+    private Result releaseLock(OperatorCommand.ReleaseLock release) {
         Lock lock = ledger.locks.find(release.lock());
         if (lock == null) {
             return new Result.NotApplicable();
@@ -197,8 +207,7 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         return true;
     }
 
-    @Override
-    public Result closeIncident(OperatorCommand.CloseIncident close) {
+    private Result closeIncident(OperatorCommand.CloseIncident close) {
         IncidentInfo settled =
                 ledger.closeIncident(close.incident(), new Closing(command.who(), command.why(), ledger.timeMs));
         if (settled != null && settled.kind() == IncidentKind.RESOURCE_SET_BACK) {
@@ -212,32 +221,22 @@ final class OperatorRunner implements OperatorCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result declareRestore(OperatorCommand.DeclareRestore declare) {
+    private Result declareRestore(OperatorCommand.DeclareRestore declare) {
         new HeldBranches(ledger).declare(declare, new Closing(command.who(), command.why(), ledger.timeMs));
         return new Result.Done();
     }
 
-    @Override
-    public Result bindResource(OperatorCommand.BindResource bind) {
+    private Result bindResource(OperatorCommand.BindResource bind) {
         new PrimaryRules(ledger).bind(bind);
         return new Result.Done();
     }
 
-    /** Keeps nothing: the audit has every command, and so this one too. */
-    @Override
-    public Result note(OperatorCommand.Note note) {
-        return new Result.Done();
-    }
-
-    @Override
-    public Result removeResource(OperatorCommand.RemoveResource remove) {
+    private Result removeResource(OperatorCommand.RemoveResource remove) {
         new ResourceRemoval(ledger, remove).run(command.who(), command.why());
         return new Result.Done();
     }
 
-    @Override
-    public Result removeInstance(OperatorCommand.RemoveInstance remove) {
+    private Result removeInstance(OperatorCommand.RemoveInstance remove) {
         ServiceTable.Member member = ledger.registry.find(remove.instance());
         if (member != null && member.registeredMs == remove.registeredMs()) {
             RegistryRunner.remove(ledger, member, Removal.DEREGISTERED);

@@ -24,7 +24,7 @@ import io.nemcon.core.protocol.Result;
  *
  * <p>For these commands a {@linkplain ForeignInstances foreign instance} does not exist, so a registration replaces it.
  */
-final class RegistryRunner implements RegistryCommand.Visitor<Result> {
+final class RegistryRunner {
 
     private final Ledger ledger;
     private final ServiceTable registry;
@@ -36,8 +36,16 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
         this.sender = sender;
     }
 
-    @Override
-    public Result register(RegistryCommand.Register command) {
+    Result run(RegistryCommand command) {
+        return switch (command) {
+            case RegistryCommand.Register register -> register(register);
+            case RegistryCommand.Deregister deregister -> deregister(deregister);
+            case RegistryCommand.SetHealth set -> setHealth(set);
+            case RegistryCommand.Renew renew -> renew(renew);
+        };
+    }
+
+    private Result register(RegistryCommand.Register command) {
         Instance instance = command.instance();
         ServiceTable.Member there = registry.findOfSession(instance.key());
         if (there == null) {
@@ -94,8 +102,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
                 : "limit instancesPerSessionMax of " + Limits.INSTANCES_PER_SESSION_MAX + " reached for " + sender;
     }
 
-    @Override
-    public Result deregister(RegistryCommand.Deregister command) {
+    private Result deregister(RegistryCommand.Deregister command) {
         ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             registry.raiseFloor(sender, command.number()); // the command may have overtaken the registration
@@ -109,8 +116,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result setHealth(RegistryCommand.SetHealth command) {
+    private Result setHealth(RegistryCommand.SetHealth command) {
         ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             return new Result.NotApplicable();
@@ -121,8 +127,7 @@ final class RegistryRunner implements RegistryCommand.Visitor<Result> {
         return say(there, there.instance().withHealth(command.health()), command.number());
     }
 
-    @Override
-    public Result renew(RegistryCommand.Renew command) {
+    private Result renew(RegistryCommand.Renew command) {
         ServiceTable.Member there = registry.findOfSession(command.instance());
         if (there == null) {
             return new Result.NotApplicable();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * at their limit, an abort is decided without a record: its outcome is in the session's set, and agents roll back what
  * they find prepared. Only the check of witnesses is lost, which would find a branch that a person committed meanwhile.
  */
-final class RequestRunner implements SessionCommand.Visitor<Result> {
+final class RequestRunner {
 
     private final Ledger ledger;
     private final RequestHeader header;
@@ -45,12 +45,31 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         this.alive = alive;
     }
 
+    Result run(SessionCommand command) {
+        return switch (command) {
+            case SessionCommand.Decide decide -> decide(decide);
+            case SessionCommand.Join join -> join(join);
+            case SessionCommand.DescribeService describe -> describeService(describe);
+            case SessionCommand.Finished finished -> finished(finished);
+            case SessionCommand.RegisterAgent register -> registerAgent(register);
+            case SessionCommand.UnregisterAgent unregister -> unregisterAgent(unregister);
+            case SessionCommand.Scanned scanned -> scanned(scanned);
+            case SessionCommand.Recognize recognize -> recognize(recognize);
+            case SessionCommand.OpenIncident incident -> openIncident(incident);
+            case DeciderCommand decider -> new DeciderRunner(ledger, sender, alive).run(decider);
+            case LockCommand lock -> new LockRunner(ledger, header, alive).run(lock);
+            case RegistryCommand registry ->
+                alive == null
+                        ? new Result.SessionEnded(sender) // its instances went with it
+                        : new RegistryRunner(ledger, sender).run(registry);
+        };
+    }
+
     /**
      * Decides. The outcome is looked up first: a decided transaction of an ended or forgotten session keeps its
      * decision.
      */
-    @Override
-    public Result decide(SessionCommand.Decide command) {
+    private Result decide(SessionCommand.Decide command) {
         Gtrid gtrid = command.gtrid();
         Outcome outcome = ledger.outcome(gtrid);
         if (outcome != Outcome.PENDING) {
@@ -182,8 +201,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
     }
 
     /** Joins a transaction. A session that has joined is answered with its place again; the owner itself can't join. */
-    @Override
-    public Result join(SessionCommand.Join command) {
+    private Result join(SessionCommand.Join command) {
         Gtrid gtrid = command.gtrid();
         Outcome outcome = ledger.outcome(gtrid);
         if (alive == null) {
@@ -224,8 +242,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         return "";
     }
 
-    @Override
-    public Result describeService(SessionCommand.DescribeService command) {
+    private Result describeService(SessionCommand.DescribeService command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -236,8 +253,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
     }
 
     /** Marks branches as finished. Any session may report, ended or not: what was verified in a database stays true. */
-    @Override
-    public Result finished(SessionCommand.Finished command) {
+    private Result finished(SessionCommand.Finished command) {
         for (FinishedBranch finished : command.branches()) {
             ledger.finish(finished.branch());
             closeAsResolved(finished.branch());
@@ -269,8 +285,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         }
     }
 
-    @Override
-    public Result registerAgent(SessionCommand.RegisterAgent command) {
+    private Result registerAgent(SessionCommand.RegisterAgent command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -300,8 +315,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
     }
 
     /** Withdraws an agent. If this overtakes the registration, the state is the same in the end. */
-    @Override
-    public Result unregisterAgent(SessionCommand.UnregisterAgent command) {
+    private Result unregisterAgent(SessionCommand.UnregisterAgent command) {
         if (alive == null) {
             return new Result.Done(); // its end withdrew it
         }
@@ -322,8 +336,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result scanned(SessionCommand.Scanned command) {
+    private Result scanned(SessionCommand.Scanned command) {
         Resources.Resource resource = ledger.resources.find(command.resource());
         if (alive == null) {
             return new Result.SessionEnded(sender);
@@ -351,29 +364,11 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result decider(DeciderCommand command) {
-        return command.accept(new DeciderRunner(ledger, sender, alive));
-    }
-
-    @Override
-    public Result lock(LockCommand command) {
-        return command.accept(new LockRunner(ledger, header, alive));
-    }
-
-    @Override
-    public Result registry(RegistryCommand command) {
-        return alive == null
-                ? new Result.SessionEnded(sender) // its instances went with it
-                : command.accept(new RegistryRunner(ledger, sender));
-    }
-
     /**
      * Notes or checks the resource's database. Never adds a resource: a late copy would bring back one that an operator
      * has removed.
      */
-    @Override
-    public Result recognize(SessionCommand.Recognize command) {
+    private Result recognize(SessionCommand.Recognize command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }
@@ -396,8 +391,7 @@ final class RequestRunner implements SessionCommand.Visitor<Result> {
         return new Result.Done();
     }
 
-    @Override
-    public Result openIncident(SessionCommand.OpenIncident command) {
+    private Result openIncident(SessionCommand.OpenIncident command) {
         if (alive == null) {
             return new Result.SessionEnded(sender);
         }

@@ -10,32 +10,20 @@ import org.jspecify.annotations.Nullable;
 /** A command in an entry of the log. Its time and term are those of the {@link Entry}. */
 public sealed interface Command {
 
-    <R> R accept(Visitor<R> visitor);
-
     /** Returns its name for messages. */
     default String name() {
         return getClass().getSimpleName();
     }
 
     /** Forms the group: the first command of its life. Void if the group is already formed. */
-    record FormGroup(GroupId group, int incarnation) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.formGroup(this);
-        }
-    }
+    record FormGroup(GroupId group, int incarnation) implements Command {}
 
     /**
      * Begins a leader's term. Once it is applied, the leader knows every session and may grant leases. Instances with a
      * ttl get a full one from here, for nobody could renew them while nobody led; so a leader that was paused for long
      * writes it again.
      */
-    record LeaderStarted() implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.leaderStarted(this);
-        }
-    }
+    record LeaderStarted() implements Command {}
 
     /**
      * Opens a session, or answers with the one that the same key opened and that is still alive.
@@ -68,11 +56,6 @@ public sealed interface Command {
             return "OpenSession[kind=" + kind + ", name=" + name + ", ttlMs=" + ttlMs + ", credential=" + credential
                     + "]";
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.openSession(this);
-        }
     }
 
     /**
@@ -87,11 +70,6 @@ public sealed interface Command {
                 throw new IllegalArgumentException("a command can't end a session with the reason " + reason);
             }
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.endSession(this);
-        }
     }
 
     /** Carries a request of a session. */
@@ -99,11 +77,6 @@ public sealed interface Command {
         @Override
         public String name() {
             return body.getClass().getSimpleName();
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.fromSession(this);
         }
     }
 
@@ -154,42 +127,22 @@ public sealed interface Command {
                 throw new IllegalArgumentException("the " + what + " is not one line of text");
             }
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.fromOperator(this);
-        }
     }
 
     /**
      * Forgets the sessions that ended longer ago than the retention time, by the time of the entry, and whose resources
      * were all scanned since.
      */
-    record ForgetExpired(long retentionMs) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.forgetExpired(this);
-        }
-    }
+    record ForgetExpired(long retentionMs) implements Command {}
 
     /** Frees locks that were reserved after their session expired, where the delay is over by the time of the entry. */
-    record EndLockDelays() implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.endLockDelays(this);
-        }
-    }
+    record EndLockDelays() implements Command {}
 
     /**
      * Ends instances that were not renewed for their ttl, and some of the suspect ones, where that is due by the time
      * of the entry. Void if none is due.
      */
-    record ExpireInstances() implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.expireInstances(this);
-        }
-    }
+    record ExpireInstances() implements Command {}
 
     /**
      * Removes foreign instances, and then adds or replaces others. A foreign instance was registered through another
@@ -269,63 +222,14 @@ public sealed interface Command {
                 throw new IllegalArgumentException("a foreign instance can't have a ttl: only its source removes it");
             }
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.updateForeign(this);
-        }
     }
 
     /** Puts a version of the ledger in force, see {@link LedgerVersions}. Void if it, or a later one, is in force. */
-    record RaiseVersion(int version) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.raiseVersion(this);
-        }
-    }
+    record RaiseVersion(int version) implements Command {}
 
     /** Has every replica note the hash of its state at this entry. */
-    record NoteHash() implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.noteHash(this);
-        }
-    }
+    record NoteHash() implements Command {}
 
     /** Compares the hash that the leader noted at an earlier entry: a replica that noted another one stops. */
-    record CompareHash(long atIndex, long hash) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.compareHash(this);
-        }
-    }
-
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
-    interface Visitor<R> {
-        R formGroup(FormGroup command);
-
-        R leaderStarted(LeaderStarted command);
-
-        R openSession(OpenSession command);
-
-        R endSession(EndSession command);
-
-        R fromSession(FromSession command);
-
-        R fromOperator(FromOperator command);
-
-        R forgetExpired(ForgetExpired command);
-
-        R endLockDelays(EndLockDelays command);
-
-        R expireInstances(ExpireInstances command);
-
-        R updateForeign(UpdateForeign command);
-
-        R raiseVersion(RaiseVersion command);
-
-        R noteHash(NoteHash command);
-
-        R compareHash(CompareHash command);
-    }
+    record CompareHash(long atIndex, long hash) implements Command {}
 }

@@ -85,7 +85,27 @@ public final class CommandCodec {
     }
 
     static void write(ByteWriter out, Command command) {
-        command.accept(new Writer(out));
+        switch (command) {
+            case Command.FormGroup form ->
+                out.writeByte(FORM_GROUP).writeLong(form.group().bits()).writeInt(form.incarnation());
+            case Command.LeaderStarted _ -> out.writeByte(LEADER_STARTED);
+            case Command.OpenSession open -> writeOpenSession(out, open);
+            case Command.EndSession end -> {
+                out.writeByte(END_SESSION).writeVar(end.session().index());
+                Enums.write(out, end.reason());
+                out.writeVar(end.proposerTerm());
+            }
+            case Command.FromSession request -> writeRequest(out, request.header(), request.body());
+            case Command.FromOperator operator -> OperatorCodec.write(out, operator);
+            case Command.ForgetExpired forget -> out.writeByte(FORGET_EXPIRED).writeVar(forget.retentionMs());
+            case Command.EndLockDelays _ -> out.writeByte(END_LOCK_DELAYS);
+            case Command.ExpireInstances _ -> out.writeByte(EXPIRE_INSTANCES);
+            case Command.UpdateForeign update -> RegistryCodec.writeForeign(out.writeByte(UPDATE_FOREIGN), update);
+            case Command.RaiseVersion raise -> out.writeByte(RAISE_VERSION).writeVar(raise.version());
+            case Command.NoteHash _ -> out.writeByte(NOTE_HASH);
+            case Command.CompareHash compare ->
+                out.writeByte(COMPARE_HASH).writeVar(compare.atIndex()).writeLong(compare.hash());
+        }
     }
 
     static Command read(ByteReader in) {
@@ -298,223 +318,115 @@ public final class CommandCodec {
         out.writeLong(branch.resourceHash()).writeInt(branch.number());
     }
 
-    private record Writer(ByteWriter out) implements Command.Visitor<ByteWriter> {
-
-        @Override
-        public ByteWriter formGroup(Command.FormGroup command) {
-            return out.writeByte(FORM_GROUP).writeLong(command.group().bits()).writeInt(command.incarnation());
-        }
-
-        @Override
-        public ByteWriter leaderStarted(Command.LeaderStarted command) {
-            return out.writeByte(LEADER_STARTED);
-        }
-
-        @Override
-        public ByteWriter openSession(Command.OpenSession command) {
-            boolean named = !command.credential().isEmpty();
-            out.writeByte(named ? OPEN_SESSION_WITH_CREDENTIAL : OPEN_SESSION)
-                    .writeLong(command.keyHigh())
-                    .writeLong(command.keyLow());
-            Enums.write(out, command.kind());
-            out.writeString(command.name()).writeInt(command.ttlMs());
-            return named ? out.writeString(command.credential()) : out;
-        }
-
-        @Override
-        public ByteWriter endSession(Command.EndSession command) {
-            out.writeByte(END_SESSION).writeVar(command.session().index());
-            Enums.write(out, command.reason());
-            return out.writeVar(command.proposerTerm());
-        }
-
-        @Override
-        public ByteWriter fromSession(Command.FromSession command) {
-            return command.body().accept(new BodyWriter(out, command.header()));
-        }
-
-        @Override
-        public ByteWriter fromOperator(Command.FromOperator command) {
-            return command.body().accept(new OperatorCodec.Writer(out, command));
-        }
-
-        @Override
-        public ByteWriter forgetExpired(Command.ForgetExpired command) {
-            return out.writeByte(FORGET_EXPIRED).writeVar(command.retentionMs());
-        }
-
-        @Override
-        public ByteWriter endLockDelays(Command.EndLockDelays command) {
-            return out.writeByte(END_LOCK_DELAYS);
-        }
-
-        @Override
-        public ByteWriter expireInstances(Command.ExpireInstances command) {
-            return out.writeByte(EXPIRE_INSTANCES);
-        }
-
-        @Override
-        public ByteWriter updateForeign(Command.UpdateForeign command) {
-            return RegistryCodec.writeForeign(out.writeByte(UPDATE_FOREIGN), command);
-        }
-
-        @Override
-        public ByteWriter raiseVersion(Command.RaiseVersion command) {
-            return out.writeByte(RAISE_VERSION).writeVar(command.version());
-        }
-
-        @Override
-        public ByteWriter noteHash(Command.NoteHash command) {
-            return out.writeByte(NOTE_HASH);
-        }
-
-        @Override
-        public ByteWriter compareHash(Command.CompareHash command) {
-            return out.writeByte(COMPARE_HASH).writeVar(command.atIndex()).writeLong(command.hash());
+    private static void writeOpenSession(ByteWriter out, Command.OpenSession command) {
+        boolean named = !command.credential().isEmpty();
+        out.writeByte(named ? OPEN_SESSION_WITH_CREDENTIAL : OPEN_SESSION)
+                .writeLong(command.keyHigh())
+                .writeLong(command.keyLow());
+        Enums.write(out, command.kind());
+        out.writeString(command.name()).writeInt(command.ttlMs());
+        if (named) {
+            out.writeString(command.credential());
         }
     }
 
-    private record LockWriter(BodyWriter body) implements LockCommand.Visitor<ByteWriter> {
-
-        @Override
-        public ByteWriter acquire(LockCommand.Acquire command) {
-            LockCodec.writeAcquire(body.begin(ACQUIRE), command);
-            return body.out;
+    private static void writeRequest(ByteWriter out, RequestHeader header, SessionCommand body) {
+        switch (body) {
+            case SessionCommand.Decide decide -> writeDecide(out, header, decide);
+            case SessionCommand.Join join -> writeJoin(out, header, join);
+            case SessionCommand.DescribeService describe -> describe.writeTo(begin(out, DESCRIBE_SERVICE, header));
+            case SessionCommand.Finished finished ->
+                writeFinishedBranches(begin(out, FINISHED, header), finished.branches());
+            case SessionCommand.RegisterAgent register ->
+                begin(out, REGISTER_AGENT, header)
+                        .writeString(register.resource().value())
+                        .writeVar(register.number());
+            case SessionCommand.UnregisterAgent unregister ->
+                begin(out, UNREGISTER_AGENT, header)
+                        .writeString(unregister.resource().value())
+                        .writeVar(unregister.number());
+            case SessionCommand.Scanned scanned ->
+                begin(out, SCANNED, header)
+                        .writeString(scanned.resource().value())
+                        .writeVar(scanned.throughIndex());
+            case SessionCommand.Recognize recognize ->
+                begin(out, RECOGNIZE, header)
+                        .writeString(recognize.resource().value())
+                        .writeString(recognize.database())
+                        .writeString(recognize.before());
+            case SessionCommand.OpenIncident incident -> {
+                Enums.write(begin(out, OPEN_INCIDENT, header), incident.kind());
+                out.writeString(incident.resource().value())
+                        .writeString(incident.branch())
+                        .writeString(incident.evidence());
+            }
+            case LockCommand lock -> writeLockRequest(out, header, lock);
+            case DeciderCommand decider -> DeciderCodec.write(begin(out, DeciderCodec.tagOf(decider), header), decider);
+            case RegistryCommand registry ->
+                RegistryCodec.write(begin(out, RegistryCodec.tagOf(registry), header), registry);
         }
+    }
 
-        @Override
-        public ByteWriter release(LockCommand.Release command) {
-            LockCodec.writeNumbers(body.begin(RELEASE), command.claims());
-            return body.out;
+    private static void writeLockRequest(ByteWriter out, RequestHeader header, LockCommand body) {
+        switch (body) {
+            case LockCommand.Acquire acquire -> LockCodec.writeAcquire(begin(out, ACQUIRE, header), acquire);
+            case LockCommand.AcquireJoined joined -> {
+                joined.gtrid().writeTo(begin(out, ACQUIRE_JOINED, header));
+                LockCodec.writeAcquire(out, joined.acquire());
+            }
+            case LockCommand.Release release -> LockCodec.writeNumbers(begin(out, RELEASE, header), release.claims());
+            case LockCommand.Reserve reserve ->
+                begin(out, RESERVE, header).writeVar(reserve.claim()).writeVar(reserve.minimumMs());
+            case LockCommand.AskBack ask ->
+                begin(out, ASK_BACK, header).writeString(ask.lock().value());
+            case LockCommand.Announce announce -> {
+                announce.gtrid().writeTo(begin(out, ANNOUNCE, header));
+                writeDecidedBranches(out, announce.branches());
+                LockCodec.writeNumbers(out, announce.tokens());
+            }
         }
+    }
 
-        @Override
-        public ByteWriter reserve(LockCommand.Reserve command) {
-            return body.begin(RESERVE).writeVar(command.claim()).writeVar(command.minimumMs());
+    /** Writes what every request of a session begins with. */
+    private static ByteWriter begin(ByteWriter out, int tag, RequestHeader header) {
+        return out.writeByte(tag)
+                .writeVar(header.session().index())
+                .writeVar(header.number())
+                .writeVar(header.acknowledged())
+                .writeVar(header.watermark());
+    }
+
+    private static void writeDecide(ByteWriter out, RequestHeader header, SessionCommand.Decide command) {
+        boolean locked = !command.tokens().isEmpty();
+        boolean joined = locked || !command.joins().isEmpty();
+        begin(out, locked ? DECIDE_LOCKED : joined ? DECIDE_JOINED : DECIDE, header);
+        command.gtrid().writeTo(out);
+        Enums.write(out, command.decision());
+        Enums.write(out, command.reason());
+        writeDecidedBranches(out, command.branches());
+        if (joined) {
+            writeSessions(out, command.joins());
         }
-
-        @Override
-        public ByteWriter askBack(LockCommand.AskBack command) {
-            return body.begin(ASK_BACK).writeString(command.lock().value());
-        }
-
-        @Override
-        public ByteWriter acquireJoined(LockCommand.AcquireJoined command) {
-            ByteWriter out = body.begin(ACQUIRE_JOINED);
-            command.gtrid().writeTo(out);
-            LockCodec.writeAcquire(out, command.acquire());
-            return out;
-        }
-
-        @Override
-        public ByteWriter announce(LockCommand.Announce command) {
-            ByteWriter out = body.begin(ANNOUNCE);
-            command.gtrid().writeTo(out);
-            writeDecidedBranches(out, command.branches());
+        if (locked) {
             LockCodec.writeNumbers(out, command.tokens());
-            return out;
         }
     }
 
-    private record BodyWriter(ByteWriter out, RequestHeader header) implements SessionCommand.Visitor<ByteWriter> {
-
-        private ByteWriter begin(int tag) {
-            return out.writeByte(tag)
-                    .writeVar(header.session().index())
-                    .writeVar(header.number())
-                    .writeVar(header.acknowledged())
-                    .writeVar(header.watermark());
+    private static void writeJoin(ByteWriter out, RequestHeader header, SessionCommand.Join command) {
+        boolean hasKey = command.key() != SessionCommand.Join.NO_KEY;
+        command.gtrid().writeTo(begin(out, hasKey ? JOIN_WITH_KEY : JOIN, header));
+        if (hasKey) {
+            out.writeLong(command.key());
         }
+    }
 
-        @Override
-        public ByteWriter decide(SessionCommand.Decide command) {
-            boolean locked = !command.tokens().isEmpty();
-            boolean joined = locked || !command.joins().isEmpty();
-            begin(locked ? DECIDE_LOCKED : joined ? DECIDE_JOINED : DECIDE);
-            command.gtrid().writeTo(out);
-            Enums.write(out, command.decision());
-            Enums.write(out, command.reason());
-            writeDecidedBranches(out, command.branches());
-            if (joined) {
-                writeSessions(out, command.joins());
-            }
-            if (locked) {
-                LockCodec.writeNumbers(out, command.tokens());
-            }
-            return out;
-        }
-
-        @Override
-        public ByteWriter lock(LockCommand command) {
-            return command.accept(new LockWriter(this));
-        }
-
-        @Override
-        public ByteWriter join(SessionCommand.Join command) {
-            boolean hasKey = command.key() != SessionCommand.Join.NO_KEY;
-            command.gtrid().writeTo(begin(hasKey ? JOIN_WITH_KEY : JOIN));
-            return hasKey ? out.writeLong(command.key()) : out;
-        }
-
-        @Override
-        public ByteWriter describeService(SessionCommand.DescribeService command) {
-            return command.writeTo(begin(DESCRIBE_SERVICE));
-        }
-
-        @Override
-        public ByteWriter finished(SessionCommand.Finished command) {
-            begin(FINISHED).writeVar(command.branches().size());
-            GtridSeries series = new GtridSeries();
-            for (FinishedBranch finished : command.branches()) {
-                BranchId branch = finished.branch();
-                series.write(out, branch.gtrid());
-                out.writeLong(branch.resourceHash()).writeInt(branch.number());
-            }
-            return out;
-        }
-
-        @Override
-        public ByteWriter registerAgent(SessionCommand.RegisterAgent command) {
-            return begin(REGISTER_AGENT).writeString(command.resource().value()).writeVar(command.number());
-        }
-
-        @Override
-        public ByteWriter unregisterAgent(SessionCommand.UnregisterAgent command) {
-            return begin(UNREGISTER_AGENT)
-                    .writeString(command.resource().value())
-                    .writeVar(command.number());
-        }
-
-        @Override
-        public ByteWriter scanned(SessionCommand.Scanned command) {
-            return begin(SCANNED).writeString(command.resource().value()).writeVar(command.throughIndex());
-        }
-
-        @Override
-        public ByteWriter decider(DeciderCommand command) {
-            return DeciderCodec.write(begin(DeciderCodec.tagOf(command)), command);
-        }
-
-        @Override
-        public ByteWriter registry(RegistryCommand command) {
-            return RegistryCodec.write(begin(RegistryCodec.tagOf(command)), command);
-        }
-
-        @Override
-        public ByteWriter recognize(SessionCommand.Recognize command) {
-            return begin(RECOGNIZE)
-                    .writeString(command.resource().value())
-                    .writeString(command.database())
-                    .writeString(command.before());
-        }
-
-        @Override
-        public ByteWriter openIncident(SessionCommand.OpenIncident command) {
-            begin(OPEN_INCIDENT);
-            Enums.write(out, command.kind());
-            return out.writeString(command.resource().value())
-                    .writeString(command.branch())
-                    .writeString(command.evidence());
+    private static void writeFinishedBranches(ByteWriter out, List<FinishedBranch> branches) {
+        out.writeVar(branches.size());
+        GtridSeries series = new GtridSeries();
+        for (FinishedBranch finished : branches) {
+            BranchId branch = finished.branch();
+            series.write(out, branch.gtrid());
+            out.writeLong(branch.resourceHash()).writeInt(branch.number());
         }
     }
 }

@@ -44,35 +44,77 @@ final class DeciderCodec {
     private DeciderCodec() {}
 
     static int tagOf(DeciderCommand command) {
-        if (command instanceof DeciderCommand.DecidesIn) {
-            return DECIDES_IN;
-        } else if (command instanceof DeciderCommand.DecidesNoMore) {
-            return DECIDES_NO_MORE;
-        } else if (command instanceof DeciderCommand.Admitted) {
-            return ADMITTED;
-        } else if (command instanceof DeciderCommand.Unreported) {
-            return UNREPORTED;
-        } else if (command instanceof DeciderCommand.Reached) {
-            return REACHED;
-        } else if (command instanceof DeciderCommand.UsedDatabases) {
-            return USED_DATABASES;
-        } else if (command instanceof DeciderCommand.ServerFound) {
-            return SERVER_FOUND;
-        } else if (command instanceof DeciderCommand.Counted) {
-            return COUNTED;
-        } else if (command instanceof DeciderCommand.Settle settle) {
-            return settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
-        }
-        if (command instanceof DeciderCommand.KeepsLocks) {
-            return KEEPS_LOCKS;
-        } else if (command instanceof DeciderCommand.LookedThrough) {
-            return LOOKED_THROUGH;
-        }
-        return command instanceof DeciderCommand.Settled ? SETTLED : COMMITTED;
+        return switch (command) {
+            case DeciderCommand.DecidesIn _ -> DECIDES_IN;
+            case DeciderCommand.DecidesNoMore _ -> DECIDES_NO_MORE;
+            case DeciderCommand.Admitted _ -> ADMITTED;
+            case DeciderCommand.Unreported _ -> UNREPORTED;
+            case DeciderCommand.Reached _ -> REACHED;
+            case DeciderCommand.UsedDatabases _ -> USED_DATABASES;
+            case DeciderCommand.ServerFound _ -> SERVER_FOUND;
+            case DeciderCommand.Counted _ -> COUNTED;
+            case DeciderCommand.Settle settle -> settle.deciders().isEmpty() ? SETTLE : SETTLE_WITH_TAGS;
+            case DeciderCommand.KeepsLocks _ -> KEEPS_LOCKS;
+            case DeciderCommand.LookedThrough _ -> LOOKED_THROUGH;
+            case DeciderCommand.Settled _ -> SETTLED;
+            case DeciderCommand.Committed _ -> COMMITTED;
+        };
     }
 
-    static ByteWriter write(ByteWriter out, DeciderCommand command) {
-        return command.accept(new Writer(out));
+    static void write(ByteWriter out, DeciderCommand command) {
+        switch (command) {
+            case DeciderCommand.DecidesIn decides -> {
+                writeResources(out, decides.resources());
+                out.writeVar(decides.sequence());
+            }
+            case DeciderCommand.DecidesNoMore noMore ->
+                out.writeString(noMore.resource().value());
+            case DeciderCommand.Admitted admitted ->
+                out.writeString(admitted.resource().value())
+                        .writeLong(admitted.run())
+                        .writeLong(admitted.number());
+            case DeciderCommand.Reached reached ->
+                out.writeString(reached.resource().value())
+                        .writeLong(reached.timeline())
+                        .writeLong(reached.position());
+            case DeciderCommand.Unreported unreported -> {
+                out.writeString(unreported.decider().value())
+                        .writeVar(unreported.owner().index());
+                CommandCodec.writeDecidedBranches(out, unreported.marks());
+            }
+            case DeciderCommand.Settle settle -> {
+                out.writeString(settle.resource().value());
+                writeGtrids(out, settle.gtrids());
+                settle.deciders().forEach(decider -> out.writeInt(decider.value()));
+            }
+            case DeciderCommand.Settled settled -> {
+                out.writeString(settled.decider().value());
+                writeGtrids(out, settled.committed());
+                writeGtrids(out, settled.not());
+            }
+            case DeciderCommand.Committed committed -> {
+                writeCommitted(out, committed.transactions());
+                CommandCodec.writeDecidedBranches(out, committed.marks());
+            }
+            case DeciderCommand.KeepsLocks keeps -> writeResources(out, keeps.resources());
+            case DeciderCommand.LookedThrough looked -> {
+                out.writeString(looked.resource().value());
+                writeGtrids(out, looked.gtrids());
+            }
+            case DeciderCommand.UsedDatabases used -> {
+                writeGtrids(out, used.gtrids());
+                writeResources(out, used.resources());
+            }
+            case DeciderCommand.ServerFound found -> {
+                out.writeString(found.resource().value()).writeString(found.server());
+                Enums.write(out.writeVar(found.version()), found.kind());
+            }
+            case DeciderCommand.Counted counted -> {
+                out.writeString(counted.resource().value());
+                counted.counter().writeTo(out).writeBoolean(counted.first());
+                AnswerCodec.writeList(out, counted.verified(), ByteWriter::writeLong);
+            }
+        }
     }
 
     static SessionCommand read(int tag, ByteReader in) {
@@ -169,9 +211,24 @@ final class DeciderCodec {
         return new DeciderCommand.Settle(resource, gtrids, deciders);
     }
 
+    private static void writeGtrids(ByteWriter out, List<Gtrid> gtrids) {
+        GtridSeries series = new GtridSeries();
+        out.writeVar(gtrids.size());
+        gtrids.forEach(gtrid -> series.write(out, gtrid));
+    }
+
     private static List<Gtrid> readGtrids(ByteReader in) {
         GtridSeries series = new GtridSeries();
         return readList(in, DeciderCommand.Settle.GTRIDS_MAX, series::read);
+    }
+
+    private static void writeCommitted(ByteWriter out, List<DeciderCommand.CommittedThere> transactions) {
+        GtridSeries series = new GtridSeries();
+        out.writeVar(transactions.size());
+        for (DeciderCommand.CommittedThere one : transactions) {
+            series.write(out, one.gtrid());
+            CommandCodec.writeDecidedBranches(out, one.left());
+        }
     }
 
     private static List<DeciderCommand.CommittedThere> readCommitted(ByteReader in) {
@@ -189,108 +246,5 @@ final class DeciderCodec {
             all.add(reader.apply(in));
         }
         return all;
-    }
-
-    private record Writer(ByteWriter out) implements DeciderCommand.Visitor<ByteWriter> {
-
-        @Override
-        public ByteWriter decidesIn(DeciderCommand.DecidesIn command) {
-            writeResources(out, command.resources());
-            return out.writeVar(command.sequence());
-        }
-
-        @Override
-        public ByteWriter admitted(DeciderCommand.Admitted command) {
-            return out.writeString(command.resource().value())
-                    .writeLong(command.run())
-                    .writeLong(command.number());
-        }
-
-        @Override
-        public ByteWriter reached(DeciderCommand.Reached command) {
-            return out.writeString(command.resource().value())
-                    .writeLong(command.timeline())
-                    .writeLong(command.position());
-        }
-
-        @Override
-        public ByteWriter unreported(DeciderCommand.Unreported command) {
-            out.writeString(command.decider().value()).writeVar(command.owner().index());
-            CommandCodec.writeDecidedBranches(out, command.marks());
-            return out;
-        }
-
-        @Override
-        public ByteWriter decidesNoMore(DeciderCommand.DecidesNoMore command) {
-            return out.writeString(command.resource().value());
-        }
-
-        @Override
-        public ByteWriter settle(DeciderCommand.Settle command) {
-            out.writeString(command.resource().value());
-            gtrids(command.gtrids());
-            command.deciders().forEach(decider -> out.writeInt(decider.value()));
-            return out;
-        }
-
-        @Override
-        public ByteWriter settled(DeciderCommand.Settled command) {
-            out.writeString(command.decider().value());
-            gtrids(command.committed());
-            return gtrids(command.not());
-        }
-
-        @Override
-        public ByteWriter committed(DeciderCommand.Committed command) {
-            GtridSeries series = new GtridSeries();
-            out.writeVar(command.transactions().size());
-            for (DeciderCommand.CommittedThere one : command.transactions()) {
-                series.write(out, one.gtrid());
-                CommandCodec.writeDecidedBranches(out, one.left());
-            }
-            CommandCodec.writeDecidedBranches(out, command.marks());
-            return out;
-        }
-
-        @Override
-        public ByteWriter keepsLocks(DeciderCommand.KeepsLocks command) {
-            writeResources(out, command.resources());
-            return out;
-        }
-
-        @Override
-        public ByteWriter lookedThrough(DeciderCommand.LookedThrough command) {
-            out.writeString(command.resource().value());
-            return gtrids(command.gtrids());
-        }
-
-        @Override
-        public ByteWriter usedDatabases(DeciderCommand.UsedDatabases command) {
-            writeResources(gtrids(command.gtrids()), command.resources());
-            return out;
-        }
-
-        @Override
-        public ByteWriter serverFound(DeciderCommand.ServerFound command) {
-            out.writeString(command.resource().value()).writeString(command.server());
-            Enums.write(out.writeVar(command.version()), command.kind());
-            return out;
-        }
-
-        @Override
-        public ByteWriter counted(DeciderCommand.Counted command) {
-            command.counter()
-                    .writeTo(out.writeString(command.resource().value()))
-                    .writeBoolean(command.first());
-            AnswerCodec.writeList(out, command.verified(), ByteWriter::writeLong);
-            return out;
-        }
-
-        private ByteWriter gtrids(List<Gtrid> gtrids) {
-            GtridSeries series = new GtridSeries();
-            out.writeVar(gtrids.size());
-            gtrids.forEach(gtrid -> series.write(out, gtrid));
-            return out;
-        }
     }
 }

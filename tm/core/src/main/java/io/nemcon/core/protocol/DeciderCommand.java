@@ -16,13 +16,6 @@ import java.util.TreeMap;
  */
 public sealed interface DeciderCommand extends SessionCommand {
 
-    <R> R accept(DeciderCommand.Visitor<R> visitor);
-
-    @Override
-    default <R> R accept(SessionCommand.Visitor<R> visitor) {
-        return visitor.decider(this);
-    }
-
     /**
      * Names resources in which transactions of this session may be decided. Has to be answered before the first one is.
      * Without any resource it only finds out whether the ledger knows of deciding databases.
@@ -46,11 +39,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         public DecidesIn(List<ResourceName> resources) {
             this(resources, 0);
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.decidesIn(this);
-        }
     }
 
     /**
@@ -58,13 +46,7 @@ public sealed interface DeciderCommand extends SessionCommand {
      * closed. The sender knows that every decision that it sent there is rolled back, or was reported to the group. Has
      * to be sent with a request number, so that a late copy does not undo a later {@link DecidesIn}.
      */
-    record DecidesNoMore(ResourceName resource) implements DeciderCommand {
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.decidesNoMore(this);
-        }
-    }
+    record DecidesNoMore(ResourceName resource) implements DeciderCommand {}
 
     /**
      * Says that the session is about to work in this run of a resource's server, and which transaction number it drew
@@ -74,25 +56,13 @@ public sealed interface DeciderCommand extends SessionCommand {
      *
      * @param run is higher for each later start of the server
      */
-    record Admitted(ResourceName resource, long run, long number) implements DeciderCommand {
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.admitted(this);
-        }
-    }
+    record Admitted(ResourceName resource, long run, long number) implements DeciderCommand {}
 
     /**
      * Reports where a database's write-ahead log stood at a commit of this process. A standby that takes over with less
      * has lost that commit, which transaction numbers show only until other programs have used them again.
      */
-    record Reached(ResourceName resource, long timeline, long position) implements DeciderCommand {
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.reached(this);
-        }
-    }
+    record Reached(ResourceName resource, long timeline, long position) implements DeciderCommand {}
 
     /**
      * Reports how far the commits reach that a database has decided for a session, and that the group does not know.
@@ -105,11 +75,6 @@ public sealed interface DeciderCommand extends SessionCommand {
 
         public Unreported {
             marks = List.copyOf(marks);
-        }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.unreported(this);
         }
     }
 
@@ -146,11 +111,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         public DeciderTag deciderOf(int index) {
             return deciders.isEmpty() ? DeciderTag.UNKNOWN : deciders.get(index);
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.settle(this);
-        }
     }
 
     /**
@@ -164,11 +124,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         public Settled {
             committed = List.copyOf(committed);
             not = List.copyOf(not);
-        }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.settled(this);
         }
     }
 
@@ -208,11 +163,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         private static long number(DecidedBranch branch) {
             return branch.witness().withoutTimeline().number();
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.committed(this);
-        }
     }
 
     /**
@@ -226,11 +176,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         public KeepsLocks {
             resources = List.copyOf(resources);
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.keepsLocks(this);
-        }
     }
 
     /**
@@ -240,11 +185,6 @@ public sealed interface DeciderCommand extends SessionCommand {
     record LookedThrough(ResourceName resource, List<Gtrid> gtrids) implements DeciderCommand {
         public LookedThrough {
             gtrids = List.copyOf(gtrids);
-        }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.lookedThrough(this);
         }
     }
 
@@ -257,11 +197,6 @@ public sealed interface DeciderCommand extends SessionCommand {
             gtrids = List.copyOf(gtrids);
             resources =
                     resources.stream().distinct().limit(DecidesIn.RESOURCES_MAX).toList();
-        }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.usedDatabases(this);
         }
     }
 
@@ -292,11 +227,6 @@ public sealed interface DeciderCommand extends SessionCommand {
                         "a server's id has 1 to " + SERVER_LENGTH_MAX + " characters, not " + server.length());
             }
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.serverFound(this);
-        }
     }
 
     /**
@@ -316,11 +246,6 @@ public sealed interface DeciderCommand extends SessionCommand {
         public Counted {
             verified = List.copyOf(verified);
         }
-
-        @Override
-        public <R> R accept(DeciderCommand.Visitor<R> visitor) {
-            return visitor.counted(this);
-        }
     }
 
     /**
@@ -331,41 +256,6 @@ public sealed interface DeciderCommand extends SessionCommand {
     record CommittedThere(Gtrid gtrid, List<DecidedBranch> left) {
         public CommittedThere {
             left = List.copyOf(left);
-        }
-    }
-
-    /** Handles every command. */
-    interface Visitor<R> {
-        R decidesIn(DecidesIn command);
-
-        R decidesNoMore(DecidesNoMore command);
-
-        R admitted(Admitted command);
-
-        R reached(Reached command);
-
-        R unreported(Unreported command);
-
-        R settle(Settle command);
-
-        R settled(Settled command);
-
-        R committed(Committed command);
-
-        R keepsLocks(KeepsLocks command);
-
-        R lookedThrough(LookedThrough command);
-
-        R usedDatabases(UsedDatabases command);
-
-        /** Has a default, because this interface was released without it. */
-        default R serverFound(ServerFound command) {
-            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
-        }
-
-        /** Has a default, because this interface was released without it. */
-        default R counted(Counted command) {
-            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
         }
     }
 }

@@ -12,13 +12,6 @@ import java.util.List;
  */
 public sealed interface LockCommand extends SessionCommand {
 
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R accept(SessionCommand.Visitor<R> visitor) {
-        return visitor.lock(this);
-    }
-
     /**
      * Claims locks. Needs a request number: a copy that comes late must not take the locks once more.
      *
@@ -55,11 +48,6 @@ public sealed interface LockCommand extends SessionCommand {
                         + Plurals.count(note.length(), "character") + " and " + Durations.exact(delayMs));
             }
         }
-
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.acquire(this);
-        }
     }
 
     /**
@@ -75,11 +63,6 @@ public sealed interface LockCommand extends SessionCommand {
                         "a lock request for the joined tx " + gtrid + " must have neither a sequence nor a delay");
             }
         }
-
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.acquireJoined(this);
-        }
     }
 
     /** Gives up claims, held or waiting. Unknown ones are ignored. */
@@ -90,11 +73,6 @@ public sealed interface LockCommand extends SessionCommand {
 
         public Release {
             claims = List.copyOf(claims);
-        }
-
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.release(this);
         }
     }
 
@@ -115,20 +93,10 @@ public sealed interface LockCommand extends SessionCommand {
                         + " ms, but is " + minimumMs + " ms");
             }
         }
-
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.reserve(this);
-        }
     }
 
     /** Asks the holders of a lock to give it up soon. They are told, and nothing else happens. */
-    record AskBack(LockName lock) implements LockCommand {
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.askBack(this);
-        }
-    }
+    record AskBack(LockName lock) implements LockCommand {}
 
     /**
      * Announces branches whose work others see once they are prepared, before the transaction is decided. Sent before
@@ -147,25 +115,5 @@ public sealed interface LockCommand extends SessionCommand {
             branches = List.copyOf(branches);
             tokens = List.copyOf(tokens);
         }
-
-        @Override
-        public <R> R accept(LockCommand.Visitor<R> visitor) {
-            return visitor.announce(this);
-        }
-    }
-
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
-    interface Visitor<R> {
-        R acquire(Acquire command);
-
-        R acquireJoined(AcquireJoined command);
-
-        R release(Release command);
-
-        R reserve(Reserve command);
-
-        R askBack(AskBack command);
-
-        R announce(Announce command);
     }
 }

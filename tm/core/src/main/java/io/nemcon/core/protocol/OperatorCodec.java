@@ -40,60 +40,43 @@ final class OperatorCodec {
         };
     }
 
-    record Writer(ByteWriter out, Command.FromOperator from) implements OperatorCommand.Visitor<ByteWriter> {
-
-        private ByteWriter begin(int tag) {
-            return out.writeByte(tag).writeString(from.who()).writeString(from.why());
+    static void write(ByteWriter out, Command.FromOperator from) {
+        switch (from.body()) {
+            case OperatorCommand.Resolve resolve -> {
+                resolve.gtrid().writeTo(begin(out, RESOLVE, from));
+                Enums.write(out, resolve.decision());
+            }
+            case OperatorCommand.CloseIncident close ->
+                begin(out, CLOSE_INCIDENT, from).writeVar(close.incident());
+            case OperatorCommand.DeclareRestore declare -> {
+                begin(out, DECLARE_RESTORE, from).writeVar(declare.incident());
+                Enums.write(out, declare.scope());
+            }
+            case OperatorCommand.BindResource bind ->
+                begin(out, BIND_RESOURCE, from)
+                        .writeString(bind.resource().value())
+                        .writeVar(bind.server());
+            case OperatorCommand.ReleaseLock release ->
+                begin(out, RELEASE_LOCK, from)
+                        .writeString(release.lock().value())
+                        .writeVar(release.token());
+            case OperatorCommand.RemoveResource remove ->
+                begin(out, REMOVE_RESOURCE, from)
+                        .writeString(remove.resource().value())
+                        .writeBoolean(remove.settled());
+            case OperatorCommand.RemoveInstance remove ->
+                RegistryCodec.writeKey(begin(out, REMOVE_INSTANCE, from), remove.instance())
+                        .writeLong(remove.registeredMs());
+            case OperatorCommand.Note note ->
+                begin(out, NOTE, from)
+                        .writeString(note.what())
+                        .writeString(note.subject())
+                        .writeBoolean(note.done())
+                        .writeString(note.outcome());
         }
+    }
 
-        @Override
-        public ByteWriter resolve(OperatorCommand.Resolve command) {
-            command.gtrid().writeTo(begin(RESOLVE));
-            Enums.write(out, command.decision());
-            return out;
-        }
-
-        @Override
-        public ByteWriter closeIncident(OperatorCommand.CloseIncident command) {
-            return begin(CLOSE_INCIDENT).writeVar(command.incident());
-        }
-
-        @Override
-        public ByteWriter declareRestore(OperatorCommand.DeclareRestore command) {
-            Enums.write(begin(DECLARE_RESTORE).writeVar(command.incident()), command.scope());
-            return out;
-        }
-
-        @Override
-        public ByteWriter bindResource(OperatorCommand.BindResource command) {
-            return begin(BIND_RESOURCE).writeString(command.resource().value()).writeVar(command.server());
-        }
-
-        @Override
-        public ByteWriter releaseLock(OperatorCommand.ReleaseLock command) {
-            return begin(RELEASE_LOCK).writeString(command.lock().value()).writeVar(command.token());
-        }
-
-        @Override
-        public ByteWriter removeResource(OperatorCommand.RemoveResource command) {
-            return begin(REMOVE_RESOURCE)
-                    .writeString(command.resource().value())
-                    .writeBoolean(command.settled());
-        }
-
-        @Override
-        public ByteWriter removeInstance(OperatorCommand.RemoveInstance command) {
-            return RegistryCodec.writeKey(begin(REMOVE_INSTANCE), command.instance())
-                    .writeLong(command.registeredMs());
-        }
-
-        @Override
-        public ByteWriter note(OperatorCommand.Note command) {
-            return begin(NOTE)
-                    .writeString(command.what())
-                    .writeString(command.subject())
-                    .writeBoolean(command.done())
-                    .writeString(command.outcome());
-        }
+    private static ByteWriter begin(ByteWriter out, int tag, Command.FromOperator from) {
+        return out.writeByte(tag).writeString(from.who()).writeString(from.why());
     }
 }

@@ -8,27 +8,15 @@ import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 /** An operator's command to the ledger. {@link Command.FromOperator} has the person and the reason. */
 public sealed interface OperatorCommand {
 
-    <R> R accept(Visitor<R> visitor);
-
     /**
      * Decides a transaction that nobody else can decide. Refused if it is decided already. COMMIT is refused too while
      * the owner may still decide: only the owner knows the branches. A committed transaction can be decided again
      * only while it is held after a restore of {@link RestoreScope#SEVERAL_DATABASES}.
      */
-    record Resolve(Gtrid gtrid, Decision decision) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.resolve(this);
-        }
-    }
+    record Resolve(Gtrid gtrid, Decision decision) implements OperatorCommand {}
 
     /** Closes an incident that a person has settled. Its branch counts as finished. */
-    record CloseIncident(long incident) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.closeIncident(this);
-        }
-    }
+    record CloseIncident(long incident) implements OperatorCommand {}
 
     /**
      * Makes a server the primary of a resource, and refuses the present one.
@@ -39,20 +27,10 @@ public sealed interface OperatorCommand {
 
         /** Admits every server, because several primaries share the database. */
         public static final long ANY = 0;
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.bindResource(this);
-        }
     }
 
     /** Says what was restored, for an open {@link IncidentKind#RESOURCE_SET_BACK}, which stays open. */
-    record DeclareRestore(long incident, RestoreScope scope) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.declareRestore(this);
-        }
-    }
+    record DeclareRestore(long incident, RestoreScope scope) implements OperatorCommand {}
 
     /**
      * Takes a lock away from its holders, with everything else that was claimed together with it. Transactions that are
@@ -60,12 +38,7 @@ public sealed interface OperatorCommand {
      *
      * @param token the highest that the operator saw: a later holder keeps the lock, even if this command comes again
      */
-    record ReleaseLock(LockName lock, long token) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.releaseLock(this);
-        }
-    }
+    record ReleaseLock(LockName lock, long token) implements OperatorCommand {}
 
     /**
      * Removes a database or queue that is gone for good, so that nobody waits for its scans any more. Refused while a
@@ -74,24 +47,14 @@ public sealed interface OperatorCommand {
      * @param settled whether a person has settled what is left: its branches then count as finished, its incidents as
      *     closed
      */
-    record RemoveResource(ResourceName resource, boolean settled) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.removeResource(this);
-        }
-    }
+    record RemoveResource(ResourceName resource, boolean settled) implements OperatorCommand {}
 
     /**
      * Removes a service instance of any protocol. Void if it is gone.
      *
      * @param registeredMs as the operator saw it: a later registration stays, even if this command comes again
      */
-    record RemoveInstance(InstanceKey instance, long registeredMs) implements OperatorCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.removeInstance(this);
-        }
-    }
+    record RemoveInstance(InstanceKey instance, long registeredMs) implements OperatorCommand {}
 
     /**
      * Notes for the audit what an operator did outside of the ledger, such as a change of members or a backup. Changes
@@ -136,36 +99,6 @@ public sealed interface OperatorCommand {
 
         private static String cut(String text, int lengthMax) {
             return text.length() <= lengthMax ? text : text.substring(0, lengthMax);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.note(this);
-        }
-    }
-
-    /** Handles every command. */
-    interface Visitor<R> {
-        R resolve(Resolve command);
-
-        R closeIncident(CloseIncident command);
-
-        R releaseLock(ReleaseLock command);
-
-        R removeResource(RemoveResource command);
-
-        R removeInstance(RemoveInstance command);
-
-        R note(Note command);
-
-        /** Has a default, because this interface was released without it. */
-        default R bindResource(BindResource command) {
-            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
-        }
-
-        /** Has a default, because this interface was released without it. */
-        default R declareRestore(DeclareRestore command) {
-            throw new UnsupportedOperationException(getClass().getName() + " does not handle " + command);
         }
     }
 

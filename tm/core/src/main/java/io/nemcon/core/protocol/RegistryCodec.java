@@ -34,11 +34,22 @@ public final class RegistryCodec {
     private RegistryCodec() {}
 
     static int tagOf(RegistryCommand command) {
-        return command.accept(new Tags());
+        return switch (command) {
+            case RegistryCommand.Register _ -> REGISTER;
+            case RegistryCommand.Deregister _ -> DEREGISTER;
+            case RegistryCommand.SetHealth _ -> SET_HEALTH;
+            case RegistryCommand.Renew _ -> RENEW;
+        };
     }
 
-    static ByteWriter write(ByteWriter out, RegistryCommand command) {
-        return command.accept(new Writer(out)).writeVar(command.number());
+    static void write(ByteWriter out, RegistryCommand command) {
+        switch (command) {
+            case RegistryCommand.Register register -> writeInstance(out, register.instance());
+            case RegistryCommand.Deregister deregister -> writeKey(out, deregister.instance());
+            case RegistryCommand.SetHealth set -> Enums.write(writeKey(out, set.instance()), set.health());
+            case RegistryCommand.Renew renew -> writeKey(out, renew.instance());
+        }
+        out.writeVar(command.number());
     }
 
     static RegistryCommand read(int tag, ByteReader in) {
@@ -242,54 +253,5 @@ public final class RegistryCodec {
                 throw new MalformedBytesException("this Nemcon version does not know registry changes of type " + tag
                         + "; upgrade Nemcon in this process");
         };
-    }
-
-    private static final class Tags implements RegistryCommand.Visitor<Integer> {
-
-        @Override
-        public Integer register(RegistryCommand.Register command) {
-            return REGISTER;
-        }
-
-        @Override
-        public Integer deregister(RegistryCommand.Deregister command) {
-            return DEREGISTER;
-        }
-
-        @Override
-        public Integer setHealth(RegistryCommand.SetHealth command) {
-            return SET_HEALTH;
-        }
-
-        @Override
-        public Integer renew(RegistryCommand.Renew command) {
-            return RENEW;
-        }
-    }
-
-    /** Writes a command without its number, which comes last in each of them. */
-    private record Writer(ByteWriter out) implements RegistryCommand.Visitor<ByteWriter> {
-
-        @Override
-        public ByteWriter register(RegistryCommand.Register command) {
-            writeInstance(out, command.instance());
-            return out;
-        }
-
-        @Override
-        public ByteWriter deregister(RegistryCommand.Deregister command) {
-            return writeKey(out, command.instance());
-        }
-
-        @Override
-        public ByteWriter setHealth(RegistryCommand.SetHealth command) {
-            Enums.write(writeKey(out, command.instance()), command.health());
-            return out;
-        }
-
-        @Override
-        public ByteWriter renew(RegistryCommand.Renew command) {
-            return writeKey(out, command.instance());
-        }
     }
 }

@@ -10,54 +10,16 @@ public sealed interface RegistryCommand extends SessionCommand {
 
     long number();
 
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R accept(SessionCommand.Visitor<R> visitor) {
-        return visitor.registry(this);
-    }
-
     /**
      * Registers an instance, or changes it. It replaces one with the same key that an older session registered; one of
      * a newer session that is alive stays.
      */
-    record Register(Instance instance, long number) implements RegistryCommand {
-        @Override
-        public <R> R accept(RegistryCommand.Visitor<R> visitor) {
-            return visitor.register(this);
-        }
-    }
+    record Register(Instance instance, long number) implements RegistryCommand {}
 
-    record Deregister(InstanceKey instance, long number) implements RegistryCommand {
-        @Override
-        public <R> R accept(RegistryCommand.Visitor<R> visitor) {
-            return visitor.deregister(this);
-        }
-    }
+    record Deregister(InstanceKey instance, long number) implements RegistryCommand {}
 
-    record SetHealth(InstanceKey instance, Health health, long number) implements RegistryCommand {
-        @Override
-        public <R> R accept(RegistryCommand.Visitor<R> visitor) {
-            return visitor.setHealth(this);
-        }
-    }
+    record SetHealth(InstanceKey instance, Health health, long number) implements RegistryCommand {}
 
     /** Renews an instance: its ttl begins anew. */
-    record Renew(InstanceKey instance, long number) implements RegistryCommand {
-        @Override
-        public <R> R accept(RegistryCommand.Visitor<R> visitor) {
-            return visitor.renew(this);
-        }
-    }
-
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
-    interface Visitor<R> {
-        R register(Register command);
-
-        R deregister(Deregister command);
-
-        R setHealth(SetHealth command);
-
-        R renew(Renew command);
-    }
+    record Renew(InstanceKey instance, long number) implements RegistryCommand {}
 }

@@ -24,8 +24,6 @@ public sealed interface SessionCommand
                 LockCommand,
                 RegistryCommand {
 
-    <R> R accept(Visitor<R> visitor);
-
     /**
      * Decides a transaction. Only the session that began it may decide COMMIT; any session that must not wait for it
      * may decide ABORT.
@@ -61,11 +59,6 @@ public sealed interface SessionCommand
         public Decide(Gtrid gtrid, Decision decision, Reason reason, List<DecidedBranch> branches) {
             this(gtrid, decision, reason, branches, List.of(), List.of());
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.decide(this);
-        }
     }
 
     /**
@@ -89,11 +82,6 @@ public sealed interface SessionCommand
         @Override
         public String toString() {
             return "Join[gtrid=" + gtrid + "]";
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.join(this);
         }
     }
 
@@ -132,22 +120,12 @@ public sealed interface SessionCommand
             hashes.forEach(out::writeInt);
             return out;
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.describeService(this);
-        }
     }
 
     /** Reports branches in which the decision was carried out. Repeats and unknown branches are ignored. */
     record Finished(List<FinishedBranch> branches) implements SessionCommand {
         public Finished {
             branches = List.copyOf(branches);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.finished(this);
         }
     }
 
@@ -167,11 +145,6 @@ public sealed interface SessionCommand
 
         /** Lowest number of an agent that also asks {@link Query.RestoreQuery.MayCommit} before it commits a branch. */
         public static final long HOLDS_BRANCHES = 1L << 33;
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.registerAgent(this);
-        }
     }
 
     /**
@@ -179,24 +152,14 @@ public sealed interface SessionCommand
      *
      * @param number as in {@link RegisterAgent}
      */
-    record UnregisterAgent(ResourceName resource, long number) implements SessionCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.unregisterAgent(this);
-        }
-    }
+    record UnregisterAgent(ResourceName resource, long number) implements SessionCommand {}
 
     /**
      * Reports a full scan: nothing of an ended session is left prepared in the resource.
      *
      * @param throughIndex the ledger index at which the scan began
      */
-    record Scanned(ResourceName resource, long throughIndex) implements SessionCommand {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.scanned(this);
-        }
-    }
+    record Scanned(ResourceName resource, long throughIndex) implements SessionCommand {}
 
     /** Opens an incident that a person has to settle. There is one open incident for each kind, resource and branch. */
     record OpenIncident(IncidentKind kind, ResourceName resource, String branch, String evidence)
@@ -227,11 +190,6 @@ public sealed interface SessionCommand
             }
             return text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.openIncident(this);
-        }
     }
 
     /**
@@ -257,37 +215,5 @@ public sealed interface SessionCommand
                                 + database.length() + ", and its previous identity has " + before.length());
             }
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.recognize(this);
-        }
-    }
-
-    /** Handles every command: a new one breaks the compile until all visitors know it. */
-    interface Visitor<R> {
-        R decide(Decide command);
-
-        R join(Join command);
-
-        R describeService(DescribeService command);
-
-        R finished(Finished command);
-
-        R registerAgent(RegisterAgent command);
-
-        R unregisterAgent(UnregisterAgent command);
-
-        R scanned(Scanned command);
-
-        R openIncident(OpenIncident command);
-
-        R recognize(Recognize command);
-
-        R decider(DeciderCommand command);
-
-        R lock(LockCommand command);
-
-        R registry(RegistryCommand command);
     }
 }

@@ -43,8 +43,7 @@ import java.util.TreeSet;
  * The ledger as the design's sentences say it, in maps and lists that forget nothing: no bitmap, no trimming, no codec.
  * It tells refusals apart only as refusals, not by their words.
  */
-final class NaiveLedger
-        implements Command.Visitor<Result>, SessionCommand.Visitor<Result>, OperatorCommand.Visitor<Result> {
+final class NaiveLedger {
 
     static final Result REFUSED = new Result.Refused("");
 
@@ -108,7 +107,7 @@ final class NaiveLedger
         timeMs = Math.max(timeMs, entry.leaderTimeMs());
         List<Result> results = new ArrayList<>();
         for (position = 0; position < entry.commands().size(); position++) {
-            results.add(entry.commands().get(position).accept(this));
+            results.add(run(entry.commands().get(position)));
         }
         return results;
     }
@@ -270,8 +269,45 @@ final class NaiveLedger
         return decisions.keySet();
     }
 
-    @Override
-    public Result formGroup(Command.FormGroup command) {
+    private Result run(Command command) {
+        return switch (command) {
+            case Command.FormGroup form -> formGroup(form);
+            case Command.LeaderStarted _ -> leaderStarted();
+            case Command.OpenSession open -> openSession(open);
+            case Command.EndSession end -> endSession(end);
+            case Command.FromSession request -> fromSession(request);
+            case Command.FromOperator from -> fromOperator(from);
+            case Command.ForgetExpired forget -> forgetExpired(forget);
+            case Command.ExpireInstances _ -> registry.expire(timeMs, index);
+            case Command.NoteHash _ -> new Result.Done();
+            // Locks have a naive form of their own, RandomLocksTest.
+            case Command.EndLockDelays _ -> throw new UnsupportedOperationException("no locks here");
+            case Command.UpdateForeign _ -> throw new AssertionError("the random log has no foreign instances");
+            case Command.RaiseVersion _ -> throw new AssertionError("the random log raises no version");
+            case Command.CompareHash _ -> throw new AssertionError("the random log compares no hashes");
+        };
+    }
+
+    private Result runRequest(SessionCommand command) {
+        return switch (command) {
+            case SessionCommand.Decide decide -> decide(decide);
+            case SessionCommand.Join join -> join(join);
+            case SessionCommand.Finished finished -> finished(finished);
+            case SessionCommand.RegisterAgent register -> registerAgent(register);
+            case SessionCommand.UnregisterAgent unregister -> unregisterAgent(unregister);
+            case SessionCommand.Scanned scanned -> scanned(scanned);
+            case SessionCommand.Recognize recognize -> recognize(recognize);
+            case SessionCommand.OpenIncident incident -> openIncident(incident);
+            case RegistryCommand request -> registry(request);
+            case LockCommand _ -> throw new UnsupportedOperationException("no locks here");
+            // Random logs have none of these: see AdmittedCallsTest, and the stories about databases that decide.
+            case SessionCommand.DescribeService _ ->
+                throw new UnsupportedOperationException("no service is described here: " + command);
+            case DeciderCommand _ -> throw new UnsupportedOperationException("no database decides here: " + command);
+        };
+    }
+
+    private Result formGroup(Command.FormGroup command) {
         if (group != null) {
             return new Result.NotApplicable();
         }
@@ -280,14 +316,12 @@ final class NaiveLedger
         return new Result.Done();
     }
 
-    @Override
-    public Result leaderStarted(Command.LeaderStarted command) {
+    private Result leaderStarted() {
         registry.leaderStarted(timeMs);
         return new Result.Done();
     }
 
-    @Override
-    public Result openSession(Command.OpenSession command) {
+    private Result openSession(Command.OpenSession command) {
         for (Client client : clients.values()) {
             if (!client.ended
                     && client.opening.keyHigh() == command.keyHigh()
@@ -300,8 +334,7 @@ final class NaiveLedger
         return new Result.SessionOpened(id);
     }
 
-    @Override
-    public Result endSession(Command.EndSession command) {
+    private Result endSession(Command.EndSession command) {
         Client client = clients.get(command.session());
         if (client == null || client.forgotten) {
             return new Result.NotApplicable();
@@ -325,13 +358,7 @@ final class NaiveLedger
         return new Result.Done();
     }
 
-    @Override
-    public Result expireInstances(Command.ExpireInstances command) {
-        return registry.expire(timeMs, index);
-    }
-
-    @Override
-    public Result registry(RegistryCommand command) {
+    private Result registry(RegistryCommand command) {
         return sender() == null
                 ? new Result.SessionEnded(header.session())
                 : registry.say(header.session(), command, timeMs, index);
@@ -341,8 +368,7 @@ final class NaiveLedger
         return registry.instances(service);
     }
 
-    @Override
-    public Result forgetExpired(Command.ForgetExpired command) {
+    private Result forgetExpired(Command.ForgetExpired command) {
         for (Client client : clients.values()) {
             client.forgotten |= client.ended
                     && timeMs - client.endedMs >= command.retentionMs()
@@ -406,65 +432,23 @@ final class NaiveLedger
                 .allMatch(Decided::isFinished);
     }
 
-    /** Locks have a naive form of their own, {@code RandomLocksTest}. */
-    @Override
-    public Result endLockDelays(Command.EndLockDelays command) {
-        throw new UnsupportedOperationException("no locks here");
-    }
-
-    @Override
-    public Result lock(LockCommand command) {
-        throw new UnsupportedOperationException("no locks here");
-    }
-
-    @Override
-    public Result releaseLock(OperatorCommand.ReleaseLock command) {
-        throw new UnsupportedOperationException("no locks here");
-    }
-
-    @Override
-    public Result removeInstance(OperatorCommand.RemoveInstance command) {
-        throw new AssertionError("no operator of the random log removes an instance");
-    }
-
-    @Override
-    public Result updateForeign(Command.UpdateForeign command) {
-        throw new AssertionError("the random log has no foreign instances");
-    }
-
-    @Override
-    public Result raiseVersion(Command.RaiseVersion command) {
-        throw new AssertionError("the random log raises no version");
-    }
-
-    @Override
-    public Result noteHash(Command.NoteHash command) {
-        return new Result.Done();
-    }
-
-    @Override
-    public Result compareHash(Command.CompareHash command) {
-        throw new AssertionError("the random log compares no hashes");
-    }
-
-    @Override
-    public Result fromSession(Command.FromSession command) {
+    private Result fromSession(Command.FromSession command) {
         header = command.header();
         Client client = sender();
         if (client == null) {
-            return command.body().accept(this);
+            return runRequest(command.body());
         }
         client.acknowledged = Math.max(client.acknowledged, header.acknowledged());
         Result result;
         SessionCommand asked = client.asked.get(header.number());
         if (header.number() == RequestHeader.IDEMPOTENT) {
-            result = command.body().accept(this);
+            result = runRequest(command.body());
         } else if (header.number() < client.acknowledged) {
             result = new Result.Duplicate();
         } else if (asked != null) {
             result = asked.equals(command.body()) ? client.answered.get(header.number()) : REFUSED;
         } else {
-            result = command.body().accept(this);
+            result = runRequest(command.body());
             client.asked.put(header.number(), command.body());
             client.answered.put(header.number(), result);
         }
@@ -478,8 +462,7 @@ final class NaiveLedger
         return client == null || client.ended ? null : client;
     }
 
-    @Override
-    public Result decide(SessionCommand.Decide command) {
+    private Result decide(SessionCommand.Decide command) {
         Outcome before = outcome(command.gtrid());
         if (before != Outcome.PENDING) {
             return new Result.Decided(before, reason(command.gtrid()));
@@ -495,8 +478,7 @@ final class NaiveLedger
         return new Result.Decided(commit ? Outcome.COMMITTED : Outcome.ABORTED, command.reason());
     }
 
-    @Override
-    public Result join(SessionCommand.Join command) {
+    private Result join(SessionCommand.Join command) {
         Outcome outcome = outcome(command.gtrid());
         if (sender() == null) {
             return new Result.SessionEnded(header.session());
@@ -517,20 +499,7 @@ final class NaiveLedger
         decisions.put(command.gtrid(), new Decided(command, newId(), timeMs, new LinkedHashSet<>()));
     }
 
-    /** Random logs have none of these: see {@link AdmittedCallsTest}. */
-    @Override
-    public Result describeService(SessionCommand.DescribeService command) {
-        throw new UnsupportedOperationException("no service is described here: " + command);
-    }
-
-    /** Random logs have none of these: see the stories about databases that decide. */
-    @Override
-    public Result decider(DeciderCommand command) {
-        throw new UnsupportedOperationException("no database decides here: " + command);
-    }
-
-    @Override
-    public Result finished(SessionCommand.Finished command) {
+    private Result finished(SessionCommand.Finished command) {
         for (FinishedBranch finished : command.branches()) {
             finish(finished.branch());
             Resolved resolved = resolutions.get(finished.branch().gtrid());
@@ -571,14 +540,22 @@ final class NaiveLedger
                 closing);
     }
 
-    @Override
-    public Result fromOperator(Command.FromOperator command) {
+    private Result fromOperator(Command.FromOperator command) {
         operator = command;
-        return command.body().accept(this);
+        return switch (command.body()) {
+            case OperatorCommand.Resolve resolve -> resolve(resolve);
+            case OperatorCommand.CloseIncident close -> closeIncident(close);
+            case OperatorCommand.RemoveResource remove -> removeResource(remove);
+            case OperatorCommand.Note _ -> new Result.Done();
+            case OperatorCommand.ReleaseLock _ -> throw new UnsupportedOperationException("no locks here");
+            case OperatorCommand.RemoveInstance _ ->
+                throw new AssertionError("no operator of the random log removes an instance");
+            case OperatorCommand.BindResource _, OperatorCommand.DeclareRestore _ ->
+                throw new UnsupportedOperationException("no database is bound or restored here: " + command);
+        };
     }
 
-    @Override
-    public Result resolve(OperatorCommand.Resolve command) {
+    private Result resolve(OperatorCommand.Resolve command) {
         Gtrid gtrid = command.gtrid();
         boolean commit = command.decision() == Decision.COMMIT;
         Result taken = new Result.Decided(commit ? Outcome.COMMITTED : Outcome.ABORTED, Reason.OPERATOR);
@@ -618,8 +595,7 @@ final class NaiveLedger
                 && branch.resourceHash() == incident.resource().hash();
     }
 
-    @Override
-    public Result closeIncident(OperatorCommand.CloseIncident command) {
+    private Result closeIncident(OperatorCommand.CloseIncident command) {
         for (Answer.IncidentInfo incident : List.copyOf(incidents)) {
             if (incident.incident() == command.incident()) {
                 close(incident, new Answer.Closing(operator.who(), operator.why(), timeMs));
@@ -637,13 +613,7 @@ final class NaiveLedger
         return same ? new Result.Done() : REFUSED;
     }
 
-    @Override
-    public Result note(OperatorCommand.Note command) {
-        return new Result.Done();
-    }
-
-    @Override
-    public Result removeResource(OperatorCommand.RemoveResource command) {
+    private Result removeResource(OperatorCommand.RemoveResource command) {
         ResourceName resource = command.resource();
         if (!agents.containsKey(resource)) {
             return new Result.Done();
@@ -668,8 +638,7 @@ final class NaiveLedger
         return new Result.Done();
     }
 
-    @Override
-    public Result registerAgent(SessionCommand.RegisterAgent command) {
+    private Result registerAgent(SessionCommand.RegisterAgent command) {
         if (sender() == null) {
             return new Result.SessionEnded(header.session());
         }
@@ -683,8 +652,7 @@ final class NaiveLedger
         return new Result.AgentRegistered(agents(command.resource()).get(0).equals(header.session()));
     }
 
-    @Override
-    public Result unregisterAgent(SessionCommand.UnregisterAgent command) {
+    private Result unregisterAgent(SessionCommand.UnregisterAgent command) {
         if (sender() == null) {
             return new Result.Done();
         }
@@ -705,8 +673,7 @@ final class NaiveLedger
         return numbers.stream().anyMatch(said -> said > number);
     }
 
-    @Override
-    public Result scanned(SessionCommand.Scanned command) {
+    private Result scanned(SessionCommand.Scanned command) {
         if (sender() == null) {
             return new Result.SessionEnded(header.session());
         } else if (!agents(command.resource()).contains(header.session()) || command.throughIndex() > index) {
@@ -721,8 +688,7 @@ final class NaiveLedger
         return new Result.Done();
     }
 
-    @Override
-    public Result recognize(SessionCommand.Recognize command) {
+    private Result recognize(SessionCommand.Recognize command) {
         Client client = sender();
         if (client == null) {
             return new Result.SessionEnded(header.session());
@@ -745,8 +711,7 @@ final class NaiveLedger
         return new Result.Done();
     }
 
-    @Override
-    public Result openIncident(SessionCommand.OpenIncident command) {
+    private Result openIncident(SessionCommand.OpenIncident command) {
         if (sender() == null) {
             return new Result.SessionEnded(header.session());
         }

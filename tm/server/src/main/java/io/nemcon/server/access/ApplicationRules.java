@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Limits an application to its own sessions and transactions, and to its resources, locks and services. Each method
+ * Limits an application to its own sessions and transactions, and to its resources, locks and services. The check of a command
  * returns the command to log, or throws a {@link PermissionDeniedException}.
  *
  * <p>Every application is also an agent of its resources, so it may finish and report other applications' transactions
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * ever and its branches would stay prepared. That part is removed instead, and the agents of the resource find those
  * branches in their next scan.
  */
-final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, LockCommand.Visitor<SessionCommand> {
+final class ApplicationRules {
 
     private final Permissions may;
     private final LedgerFacts facts;
@@ -47,7 +47,7 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         if (command instanceof Command.FromSession request) {
             SessionId sender = request.header().session();
             may.requireSession(sender);
-            SessionCommand body = request.body().accept(new ApplicationRules(may, facts, sender));
+            SessionCommand body = new ApplicationRules(may, facts, sender).checkRequest(request.body());
             return body.equals(request.body()) ? request : new Command.FromSession(request.header(), body);
         }
         if (command instanceof Command.EndSession end) {
@@ -95,8 +95,30 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         }
     }
 
-    @Override
-    public SessionCommand decide(SessionCommand.Decide command) {
+    private SessionCommand checkRequest(SessionCommand command) {
+        return switch (command) {
+            case SessionCommand.Decide decide -> decide(decide);
+            case SessionCommand.Join join -> join(join);
+            case SessionCommand.DescribeService _ -> command;
+            case SessionCommand.Finished finished -> finished(finished);
+            case SessionCommand.RegisterAgent register -> requireResource(register.resource(), command);
+            // it would add an unknown resource to the ledger
+            case SessionCommand.UnregisterAgent unregister -> requireResource(unregister.resource(), command);
+            case SessionCommand.Scanned scanned -> requireResource(scanned.resource(), command);
+            case SessionCommand.OpenIncident incident -> requireResource(incident.resource(), command);
+            case SessionCommand.Recognize recognize -> requireResource(recognize.resource(), command);
+            case DeciderCommand decider -> new LastResourceRules(may, facts).check(decider);
+            case RegistryCommand registry -> registry(registry);
+            case LockCommand lock -> lock(lock);
+        };
+    }
+
+    private SessionCommand requireResource(ResourceName resource, SessionCommand command) {
+        may.requireResource(resource);
+        return command;
+    }
+
+    private SessionCommand decide(SessionCommand.Decide command) {
         requirePartOf(command.gtrid());
         if (command.decision() == Decision.ABORT) {
             return new SessionCommand.Decide(
@@ -121,19 +143,12 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
         }
     }
 
-    @Override
-    public SessionCommand join(SessionCommand.Join command) {
+    private SessionCommand join(SessionCommand.Join command) {
         may.requireJoin(command.gtrid());
         return command;
     }
 
-    @Override
-    public SessionCommand describeService(SessionCommand.DescribeService command) {
-        return command;
-    }
-
-    @Override
-    public SessionCommand finished(SessionCommand.Finished command) {
+    private SessionCommand finished(SessionCommand.Finished command) {
         if (may.credential().resources().matchesAll()
                 || command.branches().stream()
                         .allMatch(one -> may.owns(one.branch().gtrid()))) {
@@ -149,109 +164,34 @@ final class ApplicationRules implements SessionCommand.Visitor<SessionCommand>, 
                 .toList());
     }
 
-    @Override
-    public SessionCommand registerAgent(SessionCommand.RegisterAgent command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand unregisterAgent(SessionCommand.UnregisterAgent command) {
-        may.requireResource(command.resource()); // it would add an unknown resource to the ledger
-        return command;
-    }
-
-    @Override
-    public SessionCommand scanned(SessionCommand.Scanned command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand openIncident(SessionCommand.OpenIncident command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand recognize(SessionCommand.Recognize command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand decider(DeciderCommand command) {
-        return command.accept(new LastResourceRules(may, facts));
-    }
-
-    @Override
-    public SessionCommand registry(RegistryCommand command) {
-        InstanceKey instance = command.accept(new RegistryCommand.Visitor<InstanceKey>() {
-            @Override
-            public InstanceKey register(RegistryCommand.Register register) {
-                return register.instance().key();
-            }
-
-            @Override
-            public InstanceKey deregister(RegistryCommand.Deregister deregister) {
-                return deregister.instance();
-            }
-
-            @Override
-            public InstanceKey setHealth(RegistryCommand.SetHealth setHealth) {
-                return setHealth.instance();
-            }
-
-            @Override
-            public InstanceKey renew(RegistryCommand.Renew renew) {
-                return renew.instance();
-            }
-        });
+    private SessionCommand registry(RegistryCommand command) {
+        InstanceKey instance = switch (command) {
+            case RegistryCommand.Register register -> register.instance().key();
+            case RegistryCommand.Deregister deregister -> deregister.instance();
+            case RegistryCommand.SetHealth setHealth -> setHealth.instance();
+            case RegistryCommand.Renew renew -> renew.instance();
+        };
         may.requireService(instance.service());
         return command;
     }
 
-    @Override
-    public SessionCommand lock(LockCommand command) {
-        return command.accept((LockCommand.Visitor<SessionCommand>) this);
+    private SessionCommand lock(LockCommand command) {
+        switch (command) {
+            case LockCommand.Acquire acquire -> requireLocks(acquire);
+            // the ledger refuses it unless the sender has joined the transaction
+            case LockCommand.AcquireJoined joined -> requireLocks(joined.acquire());
+            case LockCommand.Release _, LockCommand.Reserve _ -> {} // a session can name only its own claims
+            case LockCommand.AskBack ask -> may.requireLock(ask.lock());
+            case LockCommand.Announce announce -> {
+                requirePartOf(announce.gtrid());
+                announce.branches().forEach(branch -> may.requireResource(branch.resource()));
+                may.requireTokens(announce.tokens());
+            }
+        }
+        return command;
     }
 
-    @Override
-    public SessionCommand acquire(LockCommand.Acquire command) {
+    private void requireLocks(LockCommand.Acquire command) {
         command.wants().forEach(want -> may.requireLock(want.lock()));
-        return command;
-    }
-
-    /** The ledger refuses it unless the sender has joined the transaction. */
-    @Override
-    public SessionCommand acquireJoined(LockCommand.AcquireJoined command) {
-        acquire(command.acquire());
-        return command;
-    }
-
-    /** A session can release only its own claims. */
-    @Override
-    public SessionCommand release(LockCommand.Release command) {
-        return command;
-    }
-
-    /** A session can reserve only its own claims. */
-    @Override
-    public SessionCommand reserve(LockCommand.Reserve command) {
-        return command;
-    }
-
-    @Override
-    public SessionCommand askBack(LockCommand.AskBack command) {
-        may.requireLock(command.lock());
-        return command;
-    }
-
-    @Override
-    public SessionCommand announce(LockCommand.Announce command) {
-        requirePartOf(command.gtrid());
-        command.branches().forEach(branch -> may.requireResource(branch.resource()));
-        may.requireTokens(command.tokens());
-        return command;
     }
 }

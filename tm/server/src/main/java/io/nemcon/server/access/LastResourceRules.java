@@ -2,6 +2,7 @@ package io.nemcon.server.access;
 
 import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.Outcome;
@@ -15,58 +16,38 @@ import java.util.List;
  * application that may use one of the databases that could have decided it. That application can write to the decision
  * table there anyway.
  */
-record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderCommand.Visitor<SessionCommand> {
+record LastResourceRules(Permissions may, LedgerFacts facts) {
 
-    @Override
-    public SessionCommand decidesIn(DeciderCommand.DecidesIn command) {
-        command.resources().forEach(may::requireResource);
+    /** Returns the command to log, or throws a {@link PermissionDeniedException}. */
+    SessionCommand check(DeciderCommand command) {
+        return switch (command) {
+            case DeciderCommand.DecidesIn decides -> requireResources(decides.resources(), command);
+            case DeciderCommand.DecidesNoMore _ -> command; // it changes only the sender's own session
+            case DeciderCommand.Admitted admitted -> requireResource(admitted.resource(), command);
+            case DeciderCommand.ServerFound found -> requireResource(found.resource(), command);
+            case DeciderCommand.Counted counted -> requireResource(counted.resource(), command);
+            case DeciderCommand.Reached reached -> requireResource(reached.resource(), command);
+            case DeciderCommand.KeepsLocks keeps -> requireResources(keeps.resources(), command);
+            case DeciderCommand.LookedThrough looked -> requireResource(looked.resource(), command);
+            case DeciderCommand.UsedDatabases used -> usedDatabases(used);
+            case DeciderCommand.Unreported unreported -> unreported(unreported);
+            case DeciderCommand.Settle settle -> settle(settle);
+            case DeciderCommand.Settled settled -> settled(settled);
+            case DeciderCommand.Committed committed -> committed(committed);
+        };
+    }
+
+    private SessionCommand requireResource(ResourceName resource, SessionCommand command) {
+        may.requireResource(resource);
         return command;
     }
 
-    /** It changes only the sender's own session. */
-    @Override
-    public SessionCommand decidesNoMore(DeciderCommand.DecidesNoMore command) {
+    private SessionCommand requireResources(List<ResourceName> resources, SessionCommand command) {
+        resources.forEach(may::requireResource);
         return command;
     }
 
-    @Override
-    public SessionCommand admitted(DeciderCommand.Admitted command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand serverFound(DeciderCommand.ServerFound command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand counted(DeciderCommand.Counted command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand reached(DeciderCommand.Reached command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand keepsLocks(DeciderCommand.KeepsLocks command) {
-        command.resources().forEach(may::requireResource);
-        return command;
-    }
-
-    @Override
-    public SessionCommand lookedThrough(DeciderCommand.LookedThrough command) {
-        may.requireResource(command.resource());
-        return command;
-    }
-
-    @Override
-    public SessionCommand usedDatabases(DeciderCommand.UsedDatabases command) {
+    private SessionCommand usedDatabases(DeciderCommand.UsedDatabases command) {
         command.resources().forEach(may::requireResource);
         List<Gtrid> gtrids = command.gtrids().stream()
                 .filter(gtrid -> may.owns(gtrid) || mayReport(gtrid))
@@ -74,8 +55,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
         return new DeciderCommand.UsedDatabases(gtrids, command.resources());
     }
 
-    @Override
-    public SessionCommand unreported(DeciderCommand.Unreported command) {
+    private SessionCommand unreported(DeciderCommand.Unreported command) {
         may.requireResource(command.decider());
         return !may.owns(command.owner()) && sharesLastResourceWith(command.owner())
                 ? command
@@ -86,8 +66,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
      * A wrong tag would abort a transaction that its last resource has committed. Without the tag every last resource
      * of the session is asked, which is always safe.
      */
-    @Override
-    public SessionCommand settle(DeciderCommand.Settle command) {
+    private SessionCommand settle(DeciderCommand.Settle command) {
         may.requireResource(command.resource());
         List<DeciderTag> tags = new ArrayList<>();
         for (int i = 0; i < command.gtrids().size(); i++) {
@@ -98,8 +77,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
         return new DeciderCommand.Settle(command.resource(), command.gtrids(), tags);
     }
 
-    @Override
-    public SessionCommand settled(DeciderCommand.Settled command) {
+    private SessionCommand settled(DeciderCommand.Settled command) {
         may.requireResource(command.decider());
         List<Gtrid> committed = command.committed().stream()
                 .filter(gtrid -> may.owns(gtrid) || isNews(gtrid))
@@ -108,8 +86,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) implements DeciderC
     }
 
     /** Another application's transaction may have branches, and so marks, in resources that the sender may not use. */
-    @Override
-    public SessionCommand committed(DeciderCommand.Committed command) {
+    private SessionCommand committed(DeciderCommand.Committed command) {
         List<DeciderCommand.CommittedThere> transactions = new ArrayList<>();
         boolean forOthers = false;
         for (DeciderCommand.CommittedThere one : command.transactions()) {
