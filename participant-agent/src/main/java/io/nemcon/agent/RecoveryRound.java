@@ -167,45 +167,48 @@ final class RecoveryRound {
 
     private List<RecoveryStep> executeStep(RecoveryStep step)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        if (step instanceof RecoveryStep.QueryUnfinished) {
-            return protocol.onUnfinishedBranches(queryUnfinishedBranches());
-        } else if (step instanceof RecoveryStep.ListPrepared) {
-            return protocol.onPreparedBranches(listPrepared());
-        } else if (step instanceof RecoveryStep.QueryOutcomes outcomes) {
-            return protocol.onOutcomes(queryOutcomes(outcomes));
-        } else if (step instanceof RecoveryStep.Settle settle) {
-            return protocol.onLastResourceOutcomes(resolveViaLastResources(settle));
-        } else if (step instanceof RecoveryStep.QueryTransactions transactions) {
-            return protocol.onUnfinishedOfTransactions(queryTransactions(transactions));
-        } else if (step instanceof RecoveryStep.WaitExpired expired) {
-            warnOfExpiredWait(expired);
-        } else if (step instanceof RecoveryStep.Commit commit) {
-            return isHeld(commit) ? protocol.onCommitHeld(commit) : commit(commit);
-        } else if (step instanceof RecoveryStep.Rollback rollback) {
-            return rollback(rollback);
-        } else if (step instanceof RecoveryStep.AskWitness markerCheck) {
-            return checkCommitMarker(markerCheck);
-        } else if (step instanceof RecoveryStep.Inquire inquire) {
-            coordinator.inquire(inquire.gtrids());
-        } else if (step instanceof RecoveryStep.Report report) {
-            boolean suppressed = report.command() instanceof SessionCommand.OpenIncident incident
-                    && (foreignReports.deferIfForeignBranch(incident, firstNonEmptyScan)
-                            || (incident.kind() == IncidentKind.LOST_BRANCH
-                                    && wasReportedAsRolledBack(incident.branch())));
-            boolean incompleteScan = report.command() instanceof SessionCommand.Scanned
-                    && !obstacle().isEmpty();
-            if (!suppressed && !incompleteScan) {
-                sendToCoordinator(report.command());
-                finishedBranches |= report.command() instanceof SessionCommand.Finished;
+        return switch (step) {
+            case RecoveryStep.QueryUnfinished _ -> protocol.onUnfinishedBranches(queryUnfinishedBranches());
+            case RecoveryStep.ListPrepared _ -> protocol.onPreparedBranches(listPrepared());
+            case RecoveryStep.QueryOutcomes outcomes -> protocol.onOutcomes(queryOutcomes(outcomes));
+            case RecoveryStep.Settle settle -> protocol.onLastResourceOutcomes(resolveViaLastResources(settle));
+            case RecoveryStep.QueryTransactions transactions ->
+                protocol.onUnfinishedOfTransactions(queryTransactions(transactions));
+            case RecoveryStep.WaitExpired expired -> {
+                warnOfExpiredWait(expired);
+                yield List.of();
             }
-        } else if (step instanceof RecoveryStep.Forget forget) {
-            forget(forget.branch());
-        } else if (step instanceof RecoveryStep.RoundEnded ended) {
-            remainingBranchCount = ended.remainingBranches();
-            holds.keepExamining(heldBranches == null ? Set.of() : heldBranches);
-            health.recordOldestPreparedAge(protocol.oldestPreparedAgeMs());
-        }
-        return List.of();
+            case RecoveryStep.Commit commit -> isHeld(commit) ? protocol.onCommitHeld(commit) : commit(commit);
+            case RecoveryStep.Rollback rollback -> rollback(rollback);
+            case RecoveryStep.AskWitness markerCheck -> checkCommitMarker(markerCheck);
+            case RecoveryStep.Inquire inquire -> {
+                coordinator.inquire(inquire.gtrids());
+                yield List.of();
+            }
+            case RecoveryStep.Report report -> {
+                boolean suppressed = report.command() instanceof SessionCommand.OpenIncident incident
+                        && (foreignReports.deferIfForeignBranch(incident, firstNonEmptyScan)
+                                || (incident.kind() == IncidentKind.LOST_BRANCH
+                                        && wasReportedAsRolledBack(incident.branch())));
+                boolean incompleteScan = report.command() instanceof SessionCommand.Scanned
+                        && !obstacle().isEmpty();
+                if (!suppressed && !incompleteScan) {
+                    sendToCoordinator(report.command());
+                    finishedBranches |= report.command() instanceof SessionCommand.Finished;
+                }
+                yield List.of();
+            }
+            case RecoveryStep.Forget forget -> {
+                forget(forget.branch());
+                yield List.of();
+            }
+            case RecoveryStep.RoundEnded ended -> {
+                remainingBranchCount = ended.remainingBranches();
+                holds.keepExamining(heldBranches == null ? Set.of() : heldBranches);
+                health.recordOldestPreparedAge(protocol.oldestPreparedAgeMs());
+                yield List.of();
+            }
+        };
     }
 
     /**

@@ -64,70 +64,79 @@ final class EffectDispatcher {
     }
 
     private void carryOut(Effect effect) {
-        if (effect instanceof Effect.SessionOpened opened) {
-            if (duties.leading()) {
-                duties.leases().grant(opened.session(), TimeUnit.MILLISECONDS.toNanos(opened.ttlMs()), host.nanoTime());
+        switch (effect) {
+            case Effect.SessionOpened opened -> {
+                if (duties.leading()) {
+                    duties.leases()
+                            .grant(opened.session(), TimeUnit.MILLISECONDS.toNanos(opened.ttlMs()), host.nanoTime());
+                }
             }
-        } else if (effect instanceof Effect.SessionEnded ended) {
-            duties.leases().ended(ended.session());
-            attachments.tell(ended.session(), listener -> listener.sessionEnded(ended.session()));
-            attachments.detach(ended.session());
-            routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
-        } else if (effect instanceof Effect.JoinedDecided decided) {
-            if (duties.leading()) {
-                phaseTwo.decided(decided, joinedCommits.causeOf(decided));
+            case Effect.SessionEnded ended -> {
+                duties.leases().ended(ended.session());
+                attachments.tell(ended.session(), listener -> listener.sessionEnded(ended.session()));
+                attachments.detach(ended.session());
+                routine.log(LOG, "session {} ended: {}", ended.session(), ended.reason());
             }
-            joinedCommits.decided(decided);
-            decided.joins()
-                    .forEach(session -> attachments.tell(
-                            session, listener -> listener.joinedDecided(decided.gtrid(), decided.outcome())));
-        } else if (effect instanceof Effect.AgentWanted wanted) {
-            List<ResourceName> resources = wanted.resources();
-            attachments.tell(wanted.agent(), listener -> listener.agentWanted(resources));
-        } else if (effect instanceof Effect.LockWanted wanted) {
-            timeout.applied(wanted);
-        } else if (effect instanceof Effect.LockAskedBack asked) {
-            asked.holders()
-                    .forEach(holder -> tellOfLock(holder.session(), holder.claim(), LockNews.Kind.ASKED_BACK, 0));
-        } else if (effect instanceof Effect.LockForced forced) {
-            tellOfLock(forced.session(), forced.claim(), LockNews.Kind.LOST, 0);
-            LOG.warn(
-                    "operator {} forcibly released lock {}, which session {} held: {}",
-                    shown(forced.who()),
-                    shown(forced.lock().value()),
-                    forced.session(),
-                    shown(forced.why()));
-        } else if (effect instanceof Effect.IncidentOpened opened) {
-            Answer.IncidentInfo incident = opened.incident();
-            LOG.warn(
-                    "incident {} on resource {}: {} {}: {}{}",
-                    incident.incident(),
-                    incident.resource(),
-                    incident.kind(),
-                    shown(incident.branch()),
-                    shown(incident.evidence()),
-                    routine.embedded() ? HOW_TO_RESOLVE_EMBEDDED : "");
-        } else if (effect instanceof Effect.IncidentClosed closed) {
-            LOG.warn(
-                    "incident {} on resource {} was closed by {}: {}",
-                    closed.incident().incident(),
-                    closed.incident().resource(),
-                    shown(closed.closing().who()),
-                    shown(closed.closing().why()));
-        } else if (effect instanceof Effect.TransactionResolved resolved) {
-            LOG.warn(
-                    "operator {} decided {} for tx {}: {}",
-                    shown(resolved.who()),
-                    resolved.decision(),
-                    resolved.gtrid(),
-                    shown(resolved.why()));
-        } else if (effect instanceof Effect.ResourceRemoved removed) {
-            LOG.warn(
-                    "operator {} removed resource {}, with {}: {}",
-                    shown(removed.who()),
-                    removed.resource(),
-                    Plurals.count(removed.branches(), "unfinished branch", "unfinished branches"),
-                    shown(removed.why()));
+            case Effect.JoinedDecided decided -> {
+                if (duties.leading()) {
+                    phaseTwo.decided(decided, joinedCommits.causeOf(decided));
+                }
+                joinedCommits.decided(decided);
+                decided.joins()
+                        .forEach(session -> attachments.tell(
+                                session, listener -> listener.joinedDecided(decided.gtrid(), decided.outcome())));
+            }
+            case Effect.AgentWanted wanted -> {
+                List<ResourceName> resources = wanted.resources();
+                attachments.tell(wanted.agent(), listener -> listener.agentWanted(resources));
+            }
+            case Effect.LockWanted wanted -> timeout.applied(wanted);
+            case Effect.LockAskedBack asked ->
+                asked.holders()
+                        .forEach(holder -> tellOfLock(holder.session(), holder.claim(), LockNews.Kind.ASKED_BACK, 0));
+            case Effect.LockForced forced -> {
+                tellOfLock(forced.session(), forced.claim(), LockNews.Kind.LOST, 0);
+                LOG.warn(
+                        "operator {} forcibly released lock {}, which session {} held: {}",
+                        shown(forced.who()),
+                        shown(forced.lock().value()),
+                        forced.session(),
+                        shown(forced.why()));
+            }
+            case Effect.IncidentOpened opened -> {
+                Answer.IncidentInfo incident = opened.incident();
+                LOG.warn(
+                        "incident {} on resource {}: {} {}: {}{}",
+                        incident.incident(),
+                        incident.resource(),
+                        incident.kind(),
+                        shown(incident.branch()),
+                        shown(incident.evidence()),
+                        routine.embedded() ? HOW_TO_RESOLVE_EMBEDDED : "");
+            }
+            case Effect.IncidentClosed closed ->
+                LOG.warn(
+                        "incident {} on resource {} was closed by {}: {}",
+                        closed.incident().incident(),
+                        closed.incident().resource(),
+                        shown(closed.closing().who()),
+                        shown(closed.closing().why()));
+            case Effect.TransactionResolved resolved ->
+                LOG.warn(
+                        "operator {} decided {} for tx {}: {}",
+                        shown(resolved.who()),
+                        resolved.decision(),
+                        resolved.gtrid(),
+                        shown(resolved.why()));
+            case Effect.ResourceRemoved removed ->
+                LOG.warn(
+                        "operator {} removed resource {}, with {}: {}",
+                        shown(removed.who()),
+                        removed.resource(),
+                        Plurals.count(removed.branches(), "unfinished branch", "unfinished branches"),
+                        shown(removed.why()));
+            case Effect.LockGranted _ -> {} // reported before all others
+            case Effect.Changed _ -> {} // LedgerNode passes it to the watchers
         }
     }
 

@@ -106,31 +106,38 @@ public final class BranchCalls {
      * or the report of finished branches.
      */
     public List<Step> executeStep(Step step) {
-        if (step instanceof Step.EndReadOnly check) {
-            statusListener.accept(Status.STATUS_PREPARING);
-            return collectVotes(
-                    Phase.CHECK, check.branches(), Enlistment::completeIfReadOnly, this::onReadOnlyCheckResult);
-        } else if (step instanceof Step.Prepare prepare) {
-            statusListener.accept(Status.STATUS_PREPARING);
-            return collectVotes(
-                    Phase.PREPARE,
-                    prepare.branches(),
-                    branch -> branch.prepare(prepare.deciderTag()),
-                    this::onPrepareResult);
-        } else if (step instanceof Step.Commit commit) {
-            statusListener.accept(Status.STATUS_COMMITTING);
-            return commitBranches(branchesByNumber(commit.branches()));
-        } else if (step instanceof Step.Rollback rollback) {
-            statusListener.accept(Status.STATUS_ROLLING_BACK);
-            List<Enlistment> targets = branchesByNumber(rollback.branches());
-            return onBranchesCompleted(
-                    Phase.ROLLBACK, targets, callBranches(Phase.ROLLBACK, targets, Enlistment::rollback)::get);
-        } else if (step instanceof Step.ReportFinished report) {
-            reportFinished(report.command().branches());
-            return List.of();
-        }
-        throw new IllegalStateException(
-                "internal error: " + transaction + " received an unexpected commit protocol step: " + step);
+        return switch (step) {
+            case Step.EndReadOnly check -> {
+                statusListener.accept(Status.STATUS_PREPARING);
+                yield collectVotes(
+                        Phase.CHECK, check.branches(), Enlistment::completeIfReadOnly, this::onReadOnlyCheckResult);
+            }
+            case Step.Prepare prepare -> {
+                statusListener.accept(Status.STATUS_PREPARING);
+                yield collectVotes(
+                        Phase.PREPARE,
+                        prepare.branches(),
+                        branch -> branch.prepare(prepare.deciderTag()),
+                        this::onPrepareResult);
+            }
+            case Step.Commit commit -> {
+                statusListener.accept(Status.STATUS_COMMITTING);
+                yield commitBranches(branchesByNumber(commit.branches()));
+            }
+            case Step.Rollback rollback -> {
+                statusListener.accept(Status.STATUS_ROLLING_BACK);
+                List<Enlistment> targets = branchesByNumber(rollback.branches());
+                yield onBranchesCompleted(
+                        Phase.ROLLBACK, targets, callBranches(Phase.ROLLBACK, targets, Enlistment::rollback)::get);
+            }
+            case Step.ReportFinished report -> {
+                reportFinished(report.command().branches());
+                yield List.of();
+            }
+            default ->
+                throw new IllegalStateException(
+                        "internal error: " + transaction + " received an unexpected commit protocol step: " + step);
+        };
     }
 
     /** Waits until the coordinator has registered the transaction's locks and undo-mode branches. */

@@ -293,40 +293,50 @@ final class LocalCommitDriver {
     }
 
     private List<Step> executeStep(Step step) {
-        if (step instanceof Step.Decide decide) {
-            return requestDecision(decide.command());
-        } else if (step instanceof Step.CommitOnePhase commit) {
-            statusListener.accept(Status.STATUS_COMMITTING);
-            Enlistment only = branches.branch(commit.number());
-            return onOnePhaseResult(only, only.commitOnePhase());
-        } else if (step instanceof Step.DecideThere lastResourceStep) {
-            return commitLastResource(branches.branch(lastResourceStep.number()), lastResourceStep.prepared());
-        } else if (step instanceof Step.Prepare && propagated) {
-            requestVotesOfServices();
-            return branches.executeStep(step);
-        } else if (step instanceof Step.Announce announce) {
-            return branches.awaitAnnouncement(slot.announce(announce.command()));
-        } else if (step instanceof Step.Commit commit && canCommitAsynchronously(commit)) {
-            statusListener.accept(Status.STATUS_COMMITTING);
-            applicationResult = Told.COMMITTED;
-            asyncCommitStep = commit;
-        } else if (step instanceof Step.CarriedOut report) {
-            reportLastResourceCommit(report);
-        } else if (step instanceof Step.LeaveToTheAgents leave) {
-            closeSlotAfterCoordinatorAck = true;
-            if (locksNeedAnnouncement) {
-                // The last resource's commit may still take effect. If the thread kept these locks, it could read rows
-                // under them that this commit then changes.
-                locks.releaseThreadAndSessionLocks();
+        return switch (step) {
+            case Step.Decide decide -> requestDecision(decide.command());
+            case Step.CommitOnePhase commit -> {
+                statusListener.accept(Status.STATUS_COMMITTING);
+                Enlistment only = branches.branch(commit.number());
+                yield onOnePhaseResult(only, only.commitOnePhase());
             }
-            reportLastResourceAfterAbort(leave.command(), slot.decide(leave.command()))
-                    .whenComplete((settled, closed) -> closeSlot());
-        } else if (step instanceof Step.Tell tell) {
-            applicationResult = tell.result();
-        } else {
-            return branches.executeStep(step);
-        }
-        return List.of();
+            case Step.DecideThere lastResourceStep ->
+                commitLastResource(branches.branch(lastResourceStep.number()), lastResourceStep.prepared());
+            case Step.Prepare _
+            when propagated -> {
+                requestVotesOfServices();
+                yield branches.executeStep(step);
+            }
+            case Step.Announce announce -> branches.awaitAnnouncement(slot.announce(announce.command()));
+            case Step.Commit commit
+            when canCommitAsynchronously(commit) -> {
+                statusListener.accept(Status.STATUS_COMMITTING);
+                applicationResult = Told.COMMITTED;
+                asyncCommitStep = commit;
+                yield List.of();
+            }
+            case Step.CarriedOut report -> {
+                reportLastResourceCommit(report);
+                yield List.of();
+            }
+            case Step.LeaveToTheAgents leave -> {
+                closeSlotAfterCoordinatorAck = true;
+                if (locksNeedAnnouncement) {
+                    // The last resource's commit may still take effect. If the thread kept these locks, it could read
+                    // rows
+                    // under them that this commit then changes.
+                    locks.releaseThreadAndSessionLocks();
+                }
+                reportLastResourceAfterAbort(leave.command(), slot.decide(leave.command()))
+                        .whenComplete((settled, closed) -> closeSlot());
+                yield List.of();
+            }
+            case Step.Tell tell -> {
+                applicationResult = tell.result();
+                yield List.of();
+            }
+            default -> branches.executeStep(step);
+        };
     }
 
     private void requestVotesOfServices() {

@@ -39,20 +39,21 @@ record LockAnnouncement(Step.Answers protocol, TransactionDeadline deadline) {
     }
 
     private List<Step> onResponse(Result result) {
-        if (result instanceof Result.Done) {
-            return protocol.onAnnouncementAccepted();
-        } else if (result instanceof Result.NotApplicable) {
-            return protocol.onAnnouncementFailed(Reason.LOCK_LOST, "a lock that it relies on was lost");
-        } else if (result instanceof Result.Decided decided) {
-            return protocol.onAnnouncementFailed(
-                    decided.reason(),
-                    "the group has already recorded it as " + decided.outcome() + ": " + decided.reason());
-        } else if (result instanceof Result.SessionEnded ended) {
-            return protocol.onAnnouncementFailed(Reason.SESSION_ENDED, "session " + ended.session() + " has ended");
-        } else if (result instanceof Result.Refused refused) {
-            return protocol.onAnnouncementFailed(Reason.LIMIT_REACHED, NOT_REGISTERED_MESSAGE + refused.why());
-        }
-        throw new IllegalStateException(
-                "internal error: unexpected answer to the registration of undo branches: " + result);
+        return switch (result) {
+            case Result.Done _ -> protocol.onAnnouncementAccepted();
+            case Result.NotApplicable _ ->
+                protocol.onAnnouncementFailed(Reason.LOCK_LOST, "a lock that it relies on was lost");
+            case Result.Decided decided ->
+                protocol.onAnnouncementFailed(
+                        decided.reason(),
+                        "the group has already recorded it as " + decided.outcome() + ": " + decided.reason());
+            case Result.SessionEnded ended ->
+                protocol.onAnnouncementFailed(Reason.SESSION_ENDED, "session " + ended.session() + " has ended");
+            case Result.Refused refused ->
+                protocol.onAnnouncementFailed(Reason.LIMIT_REACHED, NOT_REGISTERED_MESSAGE + refused.why());
+            default ->
+                throw new IllegalStateException(
+                        "internal error: unexpected answer to the registration of undo branches: " + result);
+        };
     }
 }

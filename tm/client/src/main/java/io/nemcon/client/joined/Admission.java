@@ -123,24 +123,25 @@ final class Admission {
 
     /** Returns false if the request has to be repeated. */
     private boolean isAdmittedBy(CallAnswer answer, CallRequest.Admit request) {
-        if (answer instanceof CallAnswer.Joined joined) {
-            place = joined.place();
-            repeat = joined.repeat();
-            boolean accepted = service.accept(request, joined);
-            if (!accepted) {
-                deadline.sleepUntil(environment.host().nanoTime() + RETRY_NANOS);
+        return switch (answer) {
+            case CallAnswer.Joined joined -> {
+                place = joined.place();
+                repeat = joined.repeat();
+                boolean accepted = service.accept(request, joined);
+                if (!accepted) {
+                    deadline.sleepUntil(environment.host().nanoTime() + RETRY_NANOS);
+                }
+                yield accepted;
             }
-            return accepted;
-        } else if (answer instanceof CallAnswer.OtherInstance) {
-            throw request.call() == null
-                    ? JoinRefusals.continuedAtWrongInstance(gtrid)
-                    : JoinRefusals.wrongInstance(gtrid, environment.identity());
-        } else if (answer instanceof CallAnswer.Closed closed) {
-            throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " takes no more work: " + closed.why());
-        } else if (answer instanceof CallAnswer.Refused refused) {
-            throw JoinRefusals.of(gtrid, refused.result());
-        }
-        return false;
+            case CallAnswer.OtherInstance _ ->
+                throw request.call() == null
+                        ? JoinRefusals.continuedAtWrongInstance(gtrid)
+                        : JoinRefusals.wrongInstance(gtrid, environment.identity());
+            case CallAnswer.Closed closed ->
+                throw new JoinRefusedException(Kind.OVER, "tx " + gtrid + " takes no more work: " + closed.why());
+            case CallAnswer.Refused refused -> throw JoinRefusals.of(gtrid, refused.result());
+            case CallAnswer.NotYet _, CallAnswer.Joins _, CallAnswer.Done _ -> false;
+        };
     }
 
     private <T> T await(CompletableFuture<T> answer) {

@@ -48,20 +48,19 @@ final class JoinRefusals {
 
     /** Explains the ledger's answer to a join that it has not accepted. */
     static JoinRefusedException of(Gtrid gtrid, Result result) {
-        if (result instanceof Result.Decided decided) {
-            return new JoinRefusedException(
-                    Kind.OVER,
-                    notJoined(gtrid)
-                            + (decided.outcome() == Outcome.FORGOTTEN
-                                    ? "this process's group does not know it: it ended long ago, or belongs to"
-                                            + " another group"
-                                    : "it is " + decided.outcome() + " already"));
-        } else if (result instanceof Result.NotApplicable) {
-            return wrongKey(gtrid);
-        } else if (result instanceof Result.Refused refusal) {
-            return new JoinRefusedException(Kind.REFUSED, notJoined(gtrid) + refusal.why());
-        }
-        return new JoinRefusedException(Kind.UNREACHABLE, notJoined(gtrid) + "the group answered " + result);
+        return switch (result) {
+            case Result.Decided decided ->
+                new JoinRefusedException(
+                        Kind.OVER,
+                        notJoined(gtrid)
+                                + (decided.outcome() == Outcome.FORGOTTEN
+                                        ? "this process's group does not know it: it ended long ago, or belongs to"
+                                                + " another group"
+                                        : "it is " + decided.outcome() + " already"));
+            case Result.NotApplicable _ -> wrongKey(gtrid);
+            case Result.Refused refusal -> new JoinRefusedException(Kind.REFUSED, notJoined(gtrid) + refusal.why());
+            default -> new JoinRefusedException(Kind.UNREACHABLE, notJoined(gtrid) + "the group answered " + result);
+        };
     }
 
     static JoinRefusedException wrongKey(Gtrid gtrid) {

@@ -188,23 +188,25 @@ public final class Claiming {
 
     /** Explains a result with which the group has refused these locks. */
     public static LockException refused(List<LockWant> wants, Result result) {
-        if (result instanceof Result.LockDeadlock deadlock) {
-            return new LockException(LockException.Kind.DEADLOCK, names(wants) + ": deadlock: " + deadlock.cycle());
-        } else if (result instanceof Result.Refused refused) {
-            return new LockException(LockException.Kind.REFUSED, names(wants) + ": " + refused.why());
-        } else if (result instanceof Result.Decided decided) {
-            return new LockException(
-                    LockException.Kind.TRANSACTION_OVER,
-                    names(wants) + ": the transaction is " + decided.outcome() + " (" + decided.reason() + ")");
-        }
-        if (result instanceof Result.SessionEnded ended) {
-            return new LockException(
-                    LockException.Kind.TRANSACTION_OVER,
-                    names(wants) + ": session " + ended.session() + " has ended, and its transactions with it");
-        }
-        return new LockException(
-                LockException.Kind.LOST,
-                names(wants) + ": the waiting request was cancelled by an operator, or because its transaction ended");
+        return switch (result) {
+            case Result.LockDeadlock deadlock ->
+                new LockException(LockException.Kind.DEADLOCK, names(wants) + ": deadlock: " + deadlock.cycle());
+            case Result.Refused refused ->
+                new LockException(LockException.Kind.REFUSED, names(wants) + ": " + refused.why());
+            case Result.Decided decided ->
+                new LockException(
+                        LockException.Kind.TRANSACTION_OVER,
+                        names(wants) + ": the transaction is " + decided.outcome() + " (" + decided.reason() + ")");
+            case Result.SessionEnded ended ->
+                new LockException(
+                        LockException.Kind.TRANSACTION_OVER,
+                        names(wants) + ": session " + ended.session() + " has ended, and its transactions with it");
+            default ->
+                new LockException(
+                        LockException.Kind.LOST,
+                        names(wants)
+                                + ": the waiting request was cancelled by an operator, or because its transaction ended");
+        };
     }
 
     static String names(List<LockWant> wants) {

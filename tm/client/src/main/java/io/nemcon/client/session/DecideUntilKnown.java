@@ -99,24 +99,28 @@ final class DecideUntilKnown {
     }
 
     private void onResult(Result result) {
-        if (result instanceof Result.Decided decided && decided.outcome() == Outcome.PENDING) {
-            sessions.retryLater(this, 0); // votes are still being collected: the leader has to be asked again
-        } else if (result instanceof Result.JoinsDiffer) {
-            votesUntilNanos = sessions.host().nanoTime(); // a session has joined all the same, so its vote is needed
-            sessions.retryLater(this, 0);
-        } else if (result instanceof Result.Decided decided) {
-            outcome.complete(decided);
-        } else if (result instanceof Result.Refused refused) {
-            if (command.decision() == Decision.COMMIT) {
-                outcome.complete(refused);
-            } else {
-                retry(new GroupException(GroupException.Knowledge.NOT_DONE, refused.why()));
+        switch (result) {
+            // votes are still being collected: the leader has to be asked again
+            case Result.Decided decided when decided.outcome() == Outcome.PENDING -> sessions.retryLater(this, 0);
+            case Result.JoinsDiffer _ -> {
+                votesUntilNanos =
+                        sessions.host().nanoTime(); // a session has joined all the same, so its vote is needed
+                sessions.retryLater(this, 0);
             }
-        } else {
-            if (result instanceof Result.SessionEnded) {
-                sessions.succession().ended(session);
+            case Result.Decided decided -> outcome.complete(decided);
+            case Result.Refused refused -> {
+                if (command.decision() == Decision.COMMIT) {
+                    outcome.complete(refused);
+                } else {
+                    retry(new GroupException(GroupException.Knowledge.NOT_DONE, refused.why()));
+                }
             }
-            askOutcome(); // it was not carried out now; an earlier attempt may have been
+            default -> {
+                if (result instanceof Result.SessionEnded) {
+                    sessions.succession().ended(session);
+                }
+                askOutcome(); // it was not carried out now; an earlier attempt may have been
+            }
         }
     }
 

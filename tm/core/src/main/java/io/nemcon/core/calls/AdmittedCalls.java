@@ -119,14 +119,15 @@ public final class AdmittedCalls {
     }
 
     public CallAnswer answer(CallRequest request) {
-        if (request instanceof CallRequest.Admit admit) {
-            return admit(admit);
-        } else if (request instanceof CallRequest.Report report) {
-            return addReport(report);
-        } else if (request instanceof CallRequest.ListJoins list) {
-            return listJoins(list);
-        }
-        CallRequest.Release release = (CallRequest.Release) request;
+        return switch (request) {
+            case CallRequest.Admit admit -> admit(admit);
+            case CallRequest.Report report -> addReport(report);
+            case CallRequest.ListJoins list -> listJoins(list);
+            case CallRequest.Release release -> release(release);
+        };
+    }
+
+    private CallAnswer release(CallRequest.Release release) {
         Transaction transaction = transactions.get(release.gtrid());
         Member member = transaction == null ? null : transaction.members.get(release.session());
         if (member != null) {

@@ -32,26 +32,31 @@ public final class CallCodec {
 
     public static byte[] encode(CallRequest request) {
         ByteWriter out = new ByteWriter().writeVar(request.session().index());
-        if (request instanceof CallRequest.Admit admit) {
-            admit.gtrid().writeTo(out.writeByte(ADMIT).writeVar(admit.number()));
-            Long call = admit.call();
-            out.writeLong(admit.key()).writeVar(admit.startIndex()).writeBoolean(call != null);
-            if (call != null) {
-                out.writeLong(call);
+        switch (request) {
+            case CallRequest.Admit admit -> {
+                admit.gtrid().writeTo(out.writeByte(ADMIT).writeVar(admit.number()));
+                Long call = admit.call();
+                out.writeLong(admit.key()).writeVar(admit.startIndex()).writeBoolean(call != null);
+                if (call != null) {
+                    out.writeLong(call);
+                }
+                out.writeBoolean(admit.exclusive());
             }
-            out.writeBoolean(admit.exclusive());
-        } else if (request instanceof CallRequest.Release release) {
-            release.gtrid().writeTo(out.writeByte(RELEASE));
-            out.writeVar(release.through());
-        } else if (request instanceof CallRequest.ListJoins list) {
-            list.gtrid().writeTo(out.writeByte(LIST_JOINS));
-            out.writeVar(list.startIndex());
-        } else if (request instanceof CallRequest.Report report) {
-            out.writeByte(REPORT)
-                    .writeVar(report.epoch())
-                    .writeVar(report.transactions().size());
-            report.transactions().forEach(admitted -> write(out, admitted));
-            out.writeBoolean(report.last());
+            case CallRequest.Release release -> {
+                release.gtrid().writeTo(out.writeByte(RELEASE));
+                out.writeVar(release.through());
+            }
+            case CallRequest.ListJoins list -> {
+                list.gtrid().writeTo(out.writeByte(LIST_JOINS));
+                out.writeVar(list.startIndex());
+            }
+            case CallRequest.Report report -> {
+                out.writeByte(REPORT)
+                        .writeVar(report.epoch())
+                        .writeVar(report.transactions().size());
+                report.transactions().forEach(admitted -> write(out, admitted));
+                out.writeBoolean(report.last());
+            }
         }
         return out.toByteArray();
     }
@@ -115,22 +120,22 @@ public final class CallCodec {
 
     public static byte[] encode(CallAnswer answer) {
         ByteWriter out = new ByteWriter();
-        if (answer instanceof CallAnswer.Joined joined) {
-            out.writeByte(JOINED)
-                    .writeVar(joined.epoch())
-                    .writeVar(joined.place())
-                    .writeBoolean(joined.repeat());
-        } else if (answer instanceof CallAnswer.OtherInstance other) {
-            out.writeByte(OTHER_INSTANCE).writeVar(other.holder().index());
-        } else if (answer instanceof CallAnswer.Closed closed) {
-            out.writeByte(CLOSED).writeString(closed.why());
-        } else if (answer instanceof CallAnswer.Refused refused) {
-            out.writeByte(REFUSED).writeBytes(ResultCodec.encode(refused.result()));
-        } else if (answer instanceof CallAnswer.Joins joins) {
-            out.writeByte(JOINS).writeVar(joins.sessions().size());
-            joins.sessions().forEach(session -> out.writeVar(session.index()));
-        } else {
-            out.writeByte(answer instanceof CallAnswer.NotYet ? NOT_YET : DONE);
+        switch (answer) {
+            case CallAnswer.Joined joined ->
+                out.writeByte(JOINED)
+                        .writeVar(joined.epoch())
+                        .writeVar(joined.place())
+                        .writeBoolean(joined.repeat());
+            case CallAnswer.OtherInstance other ->
+                out.writeByte(OTHER_INSTANCE).writeVar(other.holder().index());
+            case CallAnswer.Closed closed -> out.writeByte(CLOSED).writeString(closed.why());
+            case CallAnswer.Refused refused -> out.writeByte(REFUSED).writeBytes(ResultCodec.encode(refused.result()));
+            case CallAnswer.Joins joins -> {
+                out.writeByte(JOINS).writeVar(joins.sessions().size());
+                joins.sessions().forEach(session -> out.writeVar(session.index()));
+            }
+            case CallAnswer.NotYet _ -> out.writeByte(NOT_YET);
+            case CallAnswer.Done _ -> out.writeByte(DONE);
         }
         return out.toByteArray();
     }

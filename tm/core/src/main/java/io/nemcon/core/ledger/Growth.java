@@ -33,27 +33,26 @@ public record Growth(StateKind kind, String owner, long bytes) {
     }
 
     private static @Nullable Growth atMost(SessionCommand body) {
-        if (body instanceof SessionCommand.Decide decide) {
-            boolean grows =
-                    decide.decision() == Decision.COMMIT && !decide.branches().isEmpty();
-            return grows ? ofTransaction(decide.branches()) : null;
-        } else if (body instanceof LockCommand.Acquire acquire) {
-            return of(StateKind.LOCKS, Footprint.ofClaim(acquire.wants(), acquire.note()));
-        } else if (body instanceof LockCommand.AcquireJoined joined) {
-            return atMost(joined.acquire());
-        } else if (body instanceof LockCommand.Announce announce) {
-            return ofTransaction(announce.branches());
-        } else if (body instanceof SessionCommand.Join) {
-            return of(StateKind.TRANSACTIONS, Footprint.TRANSACTION);
-        } else if (body instanceof RegistryCommand.Register register) {
-            return of(StateKind.INSTANCES, Footprint.ofInstance(register.instance(), ""));
-        } else if (body instanceof SessionCommand.OpenIncident incident) {
-            // An incident about a whole resource stops work in a restored database, and a resource has few of them.
-            return incident.branch().isEmpty()
-                    ? null
-                    : of(StateKind.INCIDENTS, Footprint.ofIncident(incident.branch(), incident.evidence()));
-        }
-        return null;
+        return switch (body) {
+            case SessionCommand.Decide decide -> {
+                boolean grows = decide.decision() == Decision.COMMIT
+                        && !decide.branches().isEmpty();
+                yield grows ? ofTransaction(decide.branches()) : null;
+            }
+            case LockCommand.Acquire acquire -> of(StateKind.LOCKS, Footprint.ofClaim(acquire.wants(), acquire.note()));
+            case LockCommand.AcquireJoined joined -> atMost(joined.acquire());
+            case LockCommand.Announce announce -> ofTransaction(announce.branches());
+            case SessionCommand.Join _ -> of(StateKind.TRANSACTIONS, Footprint.TRANSACTION);
+            case RegistryCommand.Register register ->
+                of(StateKind.INSTANCES, Footprint.ofInstance(register.instance(), ""));
+            case SessionCommand.OpenIncident incident -> {
+                // An incident about a whole resource stops work in a restored database, and a resource has few of them.
+                yield incident.branch().isEmpty()
+                        ? null
+                        : of(StateKind.INCIDENTS, Footprint.ofIncident(incident.branch(), incident.evidence()));
+            }
+            default -> null;
+        };
     }
 
     private static Growth ofTransaction(List<?> branches) {

@@ -32,115 +32,94 @@ final class QueryRunner {
     }
 
     Answer answer(Query query) {
-        if (query instanceof Query.Outcomes outcomes) {
-            return new Answer.Outcomes(
-                    outcomes.gtrids().stream().map(this::outcomeOf).toList());
-        } else if (query instanceof Query.Unfinished unfinished) {
-            return workIn(unfinished.resource());
-        } else if (query instanceof RestoreQuery.UnfinishedWhileHeld unfinished) {
-            return workIn(unfinished.resource());
-        } else if (query instanceof RestoreQuery.MayCommit question) {
-            HeldBranches held = new HeldBranches(ledger);
-            return new Answer.Clearances(question.branches().stream()
-                    .map(branch -> held.clearance(question.resource(), branch))
-                    .toList());
-        } else if (query instanceof DeciderQuery.Servers question) {
-            return new PrimaryRules(ledger).servers(question.resource(), question.agent());
-        } else if (query instanceof DeciderQuery.Counters question) {
-            Resources.Resource resource = ledger.resources.find(question.resource());
-            boolean supported =
-                    ledger.version >= LedgerVersions.WITH_COUNTERS && (resource == null || !resource.binding.anyServer);
-            return resource == null || !supported
-                    ? new Answer.PrimaryAnswer.Counters(supported, List.of(), List.of(), 0)
-                    : resource.counters.answer(ledger.sessions::isAlive, ledger.sessions.lastCrashIndex());
-        } else if (query instanceof DeciderQuery.Aliases) {
-            return new PrimaryRules(ledger).aliases();
-        } else if (query instanceof Query.Sessions) {
-            return new Answer.Sessions(ledger.sessions.alive().stream()
-                    .limit(AnswerCodec.ROWS_MAX)
-                    .map(QueryRunner::info)
-                    .toList());
-        } else if (query instanceof Query.Status) {
-            return status();
-        } else if (query instanceof Query.Group) {
-            return new Answer.Group(ledger.requireGroup(), ledger.incarnation);
-        } else if (query instanceof Query.JoinKeys) {
-            return new Answer.JoinKeys(new JoinKeys(ledger).areKnownToAll());
-        } else if (query instanceof Query.Agents agents) {
-            return new Answer.Agents(agents.resources().stream()
-                    .map(name -> agentState(agents.session(), name))
-                    .toList());
-        } else if (query instanceof Query.Standing standing) {
-            return standing(standing.resource());
-        } else if (query instanceof RegistryQuery registry) {
-            return new RegistryQueries(ledger).answer(registry);
-        }
-        if (query instanceof DeciderQuery deciders) {
-            return answer(deciders);
-        }
-        if (query instanceof LockQuery locks) {
-            return new LockQueries(ledger).answer(locks);
-        }
-        return answerOperator(query);
+        return switch (query) {
+            case Query.Outcomes outcomes ->
+                new Answer.Outcomes(
+                        outcomes.gtrids().stream().map(this::outcomeOf).toList());
+            case Query.Unfinished unfinished -> workIn(unfinished.resource());
+            case RestoreQuery.UnfinishedWhileHeld unfinished -> workIn(unfinished.resource());
+            case RestoreQuery.MayCommit question -> {
+                HeldBranches held = new HeldBranches(ledger);
+                yield new Answer.Clearances(question.branches().stream()
+                        .map(branch -> held.clearance(question.resource(), branch))
+                        .toList());
+            }
+            case Query.Sessions _ ->
+                new Answer.Sessions(ledger.sessions.alive().stream()
+                        .limit(AnswerCodec.ROWS_MAX)
+                        .map(QueryRunner::info)
+                        .toList());
+            case Query.Status _ -> status();
+            case Query.Group _ -> new Answer.Group(ledger.requireGroup(), ledger.incarnation);
+            case Query.JoinKeys _ -> new Answer.JoinKeys(new JoinKeys(ledger).areKnownToAll());
+            case Query.Agents agents ->
+                new Answer.Agents(agents.resources().stream()
+                        .map(name -> agentState(agents.session(), name))
+                        .toList());
+            case Query.Standing standing -> standing(standing.resource());
+            case RegistryQuery registry -> new RegistryQueries(ledger).answer(registry);
+            case DeciderQuery deciders -> answer(deciders);
+            case LockQuery locks -> new LockQueries(ledger).answer(locks);
+            case Query.Incidents incidents -> new OperatorQueries(ledger).incidents(incidents);
+            case Query.Incident incident -> new OperatorQueries(ledger).incident(incident);
+            case Query.Transactions transactions -> new OperatorQueries(ledger).transactions(transactions);
+            case Query.Search search -> new OperatorQueries(ledger).search(search);
+            case Query.Transaction transaction -> new OperatorQueries(ledger).transaction(transaction);
+            case Query.Resources resources -> new ResourceRows(ledger).page(resources);
+            case Query.Resource resource -> new ResourceRows(ledger).one(resource);
+            case Query.Audit audit -> new AuditQueries(ledger).page(audit);
+            case Query.Rehearse rehearse -> new OperatorQueries(ledger).rehearse(rehearse);
+        };
     }
 
     private Answer answer(DeciderQuery query) {
-        if (query instanceof DeciderQuery.ToSettle question) {
-            int max = DeciderCommand.Settle.GTRIDS_MAX;
-            List<Gtrid> asked = ledger.settlements.askedOf(question.resource(), max);
-            asked.addAll(ledger.searches.in(question.resource(), max - asked.size()));
-            return new Answer.Outcomes(asked.stream().map(this::outcomeOf).toList());
-        } else if (query instanceof DeciderQuery.DecidersOf question) {
-            Session owner = ledger.ownerOf(question.gtrid());
-            Settlements.Question open = ledger.settlements.find(question.gtrid());
-            boolean known = open == null && DeciderRunner.lastWord(ledger, question.gtrid()) != Outcome.PENDING;
-            return new Answer.Deciders(
-                    owner == null || known ? List.of() : firstOf(owner.deciders),
-                    open == null ? List.of() : firstOf(open.silent));
-        } else if (query instanceof DeciderQuery.ReportsOwed question) {
-            return new Answer.Outcomes(new ServerRestarts(ledger)
-                    .owedBy(question.decider())
-                    .limit(DeciderCommand.Settle.GTRIDS_MAX)
-                    .map(owner -> outcomeOf(
-                            new Gtrid(ledger.requireGroup(), Restoration.incarnationOf(owner.id, ledger), owner.id, 1)))
-                    .toList());
-        } else if (query instanceof DeciderQuery.ReportsAwaited question) {
-            List<ResourceName> awaited = firstOf(new ServerRestarts(ledger).awaitedBy(question.resource()));
-            return new Answer.Deciders(awaited, awaited);
-        } else if (query instanceof DeciderQuery.LogPosition question) {
-            Resources.Resource resource = ledger.resources.find(question.resource());
-            return resource == null ? Resources.NOWHERE : resource.reached;
-        }
-        throw new IllegalArgumentException("internal error: the ledger has no handler for the query " + query);
+        return switch (query) {
+            case DeciderQuery.ToSettle question -> {
+                int max = DeciderCommand.Settle.GTRIDS_MAX;
+                List<Gtrid> asked = ledger.settlements.askedOf(question.resource(), max);
+                asked.addAll(ledger.searches.in(question.resource(), max - asked.size()));
+                yield new Answer.Outcomes(asked.stream().map(this::outcomeOf).toList());
+            }
+            case DeciderQuery.DecidersOf question -> {
+                Session owner = ledger.ownerOf(question.gtrid());
+                Settlements.Question open = ledger.settlements.find(question.gtrid());
+                boolean known = open == null && DeciderRunner.lastWord(ledger, question.gtrid()) != Outcome.PENDING;
+                yield new Answer.Deciders(
+                        owner == null || known ? List.of() : firstOf(owner.deciders),
+                        open == null ? List.of() : firstOf(open.silent));
+            }
+            case DeciderQuery.ReportsOwed question ->
+                new Answer.Outcomes(new ServerRestarts(ledger)
+                        .owedBy(question.decider())
+                        .limit(DeciderCommand.Settle.GTRIDS_MAX)
+                        .map(owner -> outcomeOf(new Gtrid(
+                                ledger.requireGroup(), Restoration.incarnationOf(owner.id, ledger), owner.id, 1)))
+                        .toList());
+            case DeciderQuery.ReportsAwaited question -> {
+                List<ResourceName> awaited = firstOf(new ServerRestarts(ledger).awaitedBy(question.resource()));
+                yield new Answer.Deciders(awaited, awaited);
+            }
+            case DeciderQuery.Servers question ->
+                new PrimaryRules(ledger).servers(question.resource(), question.agent());
+            case DeciderQuery.Counters question -> {
+                Resources.Resource resource = ledger.resources.find(question.resource());
+                boolean supported = ledger.version >= LedgerVersions.WITH_COUNTERS
+                        && (resource == null || !resource.binding.anyServer);
+                yield resource == null || !supported
+                        ? new Answer.PrimaryAnswer.Counters(supported, List.of(), List.of(), 0)
+                        : resource.counters.answer(ledger.sessions::isAlive, ledger.sessions.lastCrashIndex());
+            }
+            case DeciderQuery.Aliases _ -> new PrimaryRules(ledger).aliases();
+            case DeciderQuery.LogPosition question -> {
+                Resources.Resource resource = ledger.resources.find(question.resource());
+                yield resource == null ? Resources.NOWHERE : resource.reached;
+            }
+        };
     }
 
     /** Returns as many of the resources as an answer holds. */
     private static List<ResourceName> firstOf(Collection<ResourceName> resources) {
         return resources.stream().limit(DeciderCommand.DecidesIn.RESOURCES_MAX).toList();
-    }
-
-    private Answer answerOperator(Query query) {
-        OperatorQueries operators = new OperatorQueries(ledger);
-        if (query instanceof Query.Incidents incidents) {
-            return operators.incidents(incidents);
-        } else if (query instanceof Query.Incident incident) {
-            return operators.incident(incident);
-        } else if (query instanceof Query.Transactions transactions) {
-            return operators.transactions(transactions);
-        } else if (query instanceof Query.Search search) {
-            return operators.search(search);
-        } else if (query instanceof Query.Transaction transaction) {
-            return operators.transaction(transaction);
-        } else if (query instanceof Query.Resources resources) {
-            return new ResourceRows(ledger).page(resources);
-        } else if (query instanceof Query.Resource resource) {
-            return new ResourceRows(ledger).one(resource);
-        } else if (query instanceof Query.Audit audit) {
-            return new AuditQueries(ledger).page(audit);
-        } else if (query instanceof Query.Rehearse rehearse) {
-            return operators.rehearse(rehearse);
-        }
-        throw new IllegalArgumentException("internal error: the ledger has no handler for the query " + query);
     }
 
     static Answer.SessionInfo info(Session session) {

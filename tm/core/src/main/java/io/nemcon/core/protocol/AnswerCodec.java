@@ -45,61 +45,64 @@ public final class AnswerCodec {
 
     public static byte[] encode(Answer answer) {
         ByteWriter out = new ByteWriter(256);
-        if (answer instanceof Answer.Outcomes outcomes) {
-            out.writeByte(OUTCOMES);
-            writeList(out, outcomes.outcomes(), AnswerCodec::writeOutcome);
-        } else if (answer instanceof Answer.Unfinished unfinished) {
-            out.writeByte(UNFINISHED).writeVar(unfinished.index()).writeBoolean(unfinished.scanWanted());
-            writeList(out, unfinished.branches(), AnswerCodec::writeUnfinished);
-        } else if (answer instanceof Answer.Sessions sessions) {
-            out.writeByte(SESSIONS);
-            writeList(out, sessions.sessions(), AnswerCodec::writeSession);
-        } else if (answer instanceof Answer.Incidents incidents) {
-            out.writeByte(INCIDENTS);
-            writeList(out, incidents.incidents(), IncidentCodec::write);
-            out.writeBoolean(incidents.more());
-        } else if (answer instanceof Answer.Status status) {
-            out.writeByte(STATUS);
-            writeStatus(out, status);
-        } else if (answer instanceof Answer.Transactions transactions) {
-            out.writeByte(TRANSACTIONS);
-            writeList(out, transactions.transactions(), OperatorRows::writeTransaction);
-            out.writeBoolean(transactions.more());
-        } else if (answer instanceof Answer.TransactionDetail detail) {
-            OperatorRows.writeDetail(out.writeByte(TRANSACTION), detail);
-        } else if (answer instanceof Answer.Resources resources) {
-            out.writeByte(RESOURCES);
-            writeList(out, resources.resources(), OperatorRows::writeResource);
-            out.writeBoolean(resources.more());
-        } else if (answer instanceof Answer.Rehearsed rehearsed) {
-            out.writeByte(REHEARSED).writeString(rehearsed.refusal());
-        } else if (answer instanceof Answer.Standing standing) {
-            out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
-        } else if (answer instanceof Answer.Group group) {
-            out.writeByte(GROUP).writeLong(group.group().bits()).writeInt(group.incarnation());
-        } else if (answer instanceof Answer.JoinKeys keys) {
-            out.writeByte(JOIN_KEYS).writeBoolean(keys.knownToAll());
-        } else if (answer instanceof Answer.Agents agents) {
-            writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
-        } else if (answer instanceof Answer.Clearances cleared) {
-            writeList(out.writeByte(CLEARANCES), cleared.clearances(), Enums::write);
-        } else if (answer instanceof PrimaryAnswer primary) {
-            PrimaryCodec.write(out, primary);
-        } else if (answer instanceof Answer.LogPosition reached) {
-            out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
-        } else if (answer instanceof Answer.Deciders deciders) {
-            DeciderCodec.writeResources(out.writeByte(DECIDERS), deciders.resources());
-            DeciderCodec.writeResources(out, deciders.silent());
-        } else if (answer instanceof Answer.Audit audit) {
-            writeList(out.writeByte(AUDIT).writeBoolean(audit.kept()), audit.rows(), OperatorRows::writeAudit);
-            out.writeBoolean(audit.more());
-        } else if (answer instanceof LockAnswer.Locks locks) {
-            writeList(out.writeByte(LOCKS), locks.locks(), LockCodec::writeLock);
-            out.writeBoolean(locks.more());
-        } else if (answer instanceof LockAnswer.Claims claims) {
-            writeList(out.writeByte(CLAIMS), claims.claims(), LockCodec::writeClaim);
-        } else if (answer instanceof RegistryAnswer registry) {
-            RegistryCodec.write(out, registry);
+        switch (answer) {
+            case Answer.Outcomes outcomes -> {
+                out.writeByte(OUTCOMES);
+                writeList(out, outcomes.outcomes(), AnswerCodec::writeOutcome);
+            }
+            case Answer.Unfinished unfinished -> {
+                out.writeByte(UNFINISHED).writeVar(unfinished.index()).writeBoolean(unfinished.scanWanted());
+                writeList(out, unfinished.branches(), AnswerCodec::writeUnfinished);
+            }
+            case Answer.Sessions sessions -> {
+                out.writeByte(SESSIONS);
+                writeList(out, sessions.sessions(), AnswerCodec::writeSession);
+            }
+            case Answer.Incidents incidents -> {
+                out.writeByte(INCIDENTS);
+                writeList(out, incidents.incidents(), IncidentCodec::write);
+                out.writeBoolean(incidents.more());
+            }
+            case Answer.Status status -> {
+                out.writeByte(STATUS);
+                writeStatus(out, status);
+            }
+            case Answer.Transactions transactions -> {
+                out.writeByte(TRANSACTIONS);
+                writeList(out, transactions.transactions(), OperatorRows::writeTransaction);
+                out.writeBoolean(transactions.more());
+            }
+            case Answer.TransactionDetail detail -> OperatorRows.writeDetail(out.writeByte(TRANSACTION), detail);
+            case Answer.Resources resources -> {
+                out.writeByte(RESOURCES);
+                writeList(out, resources.resources(), OperatorRows::writeResource);
+                out.writeBoolean(resources.more());
+            }
+            case Answer.Rehearsed rehearsed -> out.writeByte(REHEARSED).writeString(rehearsed.refusal());
+            case Answer.Standing standing ->
+                out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
+            case Answer.Group group ->
+                out.writeByte(GROUP).writeLong(group.group().bits()).writeInt(group.incarnation());
+            case Answer.JoinKeys keys -> out.writeByte(JOIN_KEYS).writeBoolean(keys.knownToAll());
+            case Answer.Agents agents -> writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
+            case Answer.Clearances cleared -> writeList(out.writeByte(CLEARANCES), cleared.clearances(), Enums::write);
+            case PrimaryAnswer primary -> PrimaryCodec.write(out, primary);
+            case Answer.LogPosition reached ->
+                out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
+            case Answer.Deciders deciders -> {
+                DeciderCodec.writeResources(out.writeByte(DECIDERS), deciders.resources());
+                DeciderCodec.writeResources(out, deciders.silent());
+            }
+            case Answer.Audit audit -> {
+                writeList(out.writeByte(AUDIT).writeBoolean(audit.kept()), audit.rows(), OperatorRows::writeAudit);
+                out.writeBoolean(audit.more());
+            }
+            case LockAnswer.Locks locks -> {
+                writeList(out.writeByte(LOCKS), locks.locks(), LockCodec::writeLock);
+                out.writeBoolean(locks.more());
+            }
+            case LockAnswer.Claims claims -> writeList(out.writeByte(CLAIMS), claims.claims(), LockCodec::writeClaim);
+            case RegistryAnswer registry -> RegistryCodec.write(out, registry);
         }
         return out.toByteArray();
     }

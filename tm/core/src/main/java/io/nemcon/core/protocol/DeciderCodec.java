@@ -154,26 +154,26 @@ final class DeciderCodec {
     }
 
     static void write(ByteWriter out, DeciderQuery query) {
-        if (query instanceof DeciderQuery.ToSettle question) {
-            out.writeByte(TO_SETTLE).writeString(question.resource().value());
-        } else if (query instanceof DeciderQuery.DecidersOf question) {
-            question.gtrid().writeTo(out.writeByte(DECIDERS_OF));
-        } else if (query instanceof DeciderQuery.ReportsOwed question) {
-            out.writeByte(REPORTS_OWED).writeString(question.decider().value());
-        } else if (query instanceof DeciderQuery.ReportsAwaited question) {
-            out.writeByte(REPORTS_AWAITED).writeString(question.resource().value());
-        } else if (query instanceof DeciderQuery.LogPosition question) {
-            out.writeByte(LOG_POSITION).writeString(question.resource().value());
-        } else if (query instanceof DeciderQuery.Servers question) {
-            SessionId agent = question.agent();
-            out.writeByte(SERVERS).writeString(question.resource().value()).writeBoolean(agent != null);
-            if (agent != null) {
-                out.writeVar(agent.index());
+        switch (query) {
+            case DeciderQuery.ToSettle question ->
+                out.writeByte(TO_SETTLE).writeString(question.resource().value());
+            case DeciderQuery.DecidersOf question -> question.gtrid().writeTo(out.writeByte(DECIDERS_OF));
+            case DeciderQuery.ReportsOwed question ->
+                out.writeByte(REPORTS_OWED).writeString(question.decider().value());
+            case DeciderQuery.ReportsAwaited question ->
+                out.writeByte(REPORTS_AWAITED).writeString(question.resource().value());
+            case DeciderQuery.LogPosition question ->
+                out.writeByte(LOG_POSITION).writeString(question.resource().value());
+            case DeciderQuery.Servers question -> {
+                SessionId agent = question.agent();
+                out.writeByte(SERVERS).writeString(question.resource().value()).writeBoolean(agent != null);
+                if (agent != null) {
+                    out.writeVar(agent.index());
+                }
             }
-        } else if (query instanceof DeciderQuery.Aliases) {
-            out.writeByte(ALIASES);
-        } else if (query instanceof DeciderQuery.Counters question) {
-            out.writeByte(COUNTERS).writeString(question.resource().value());
+            case DeciderQuery.Aliases _ -> out.writeByte(ALIASES);
+            case DeciderQuery.Counters question ->
+                out.writeByte(COUNTERS).writeString(question.resource().value());
         }
     }
 

@@ -41,34 +41,53 @@ public final class QueryCodec {
 
     public static byte[] encode(Query query) {
         ByteWriter out = new ByteWriter(64);
-        if (query instanceof Query.Outcomes outcomes) {
-            out.writeByte(OUTCOMES);
-            writeGtrids(out, outcomes.gtrids());
-        } else if (query instanceof Query.Unfinished unfinished) {
-            out.writeByte(UNFINISHED).writeString(unfinished.resource().value());
-        } else if (query instanceof Query.Sessions) {
-            out.writeByte(SESSIONS);
-        } else if (query instanceof Query.Status) {
-            out.writeByte(STATUS);
-        } else if (query instanceof Query.Group) {
-            out.writeByte(GROUP);
-        } else if (query instanceof Query.JoinKeys) {
-            out.writeByte(JOIN_KEYS);
-        } else if (query instanceof Query.Agents agents) {
-            out.writeByte(AGENTS).writeVar(agents.session().index());
-            AnswerCodec.writeList(out, agents.resources(), (to, resource) -> to.writeString(resource.value()));
-        } else if (query instanceof Query.Standing standing) {
-            out.writeByte(STANDING).writeString(standing.resource().value());
-        } else if (query instanceof DeciderQuery deciders) {
-            DeciderCodec.write(out, deciders);
-        } else if (query instanceof RestoreQuery restore) {
-            RestoreCodec.write(out, restore);
-        } else if (query instanceof LockQuery locks) {
-            encodeLocks(out, locks);
-        } else if (query instanceof RegistryQuery registry) {
-            RegistryCodec.write(out, registry);
-        } else {
-            encodeOperators(out, query);
+        switch (query) {
+            case Query.Outcomes outcomes -> {
+                out.writeByte(OUTCOMES);
+                writeGtrids(out, outcomes.gtrids());
+            }
+            case Query.Unfinished unfinished ->
+                out.writeByte(UNFINISHED).writeString(unfinished.resource().value());
+            case Query.Sessions _ -> out.writeByte(SESSIONS);
+            case Query.Status _ -> out.writeByte(STATUS);
+            case Query.Group _ -> out.writeByte(GROUP);
+            case Query.JoinKeys _ -> out.writeByte(JOIN_KEYS);
+            case Query.Agents agents -> {
+                out.writeByte(AGENTS).writeVar(agents.session().index());
+                AnswerCodec.writeList(out, agents.resources(), (to, resource) -> to.writeString(resource.value()));
+            }
+            case Query.Standing standing ->
+                out.writeByte(STANDING).writeString(standing.resource().value());
+            case DeciderQuery deciders -> DeciderCodec.write(out, deciders);
+            case RestoreQuery restore -> RestoreCodec.write(out, restore);
+            case LockQuery locks -> encodeLocks(out, locks);
+            case RegistryQuery registry -> RegistryCodec.write(out, registry);
+            case Query.Incidents page ->
+                out.writeByte(INCIDENTS)
+                        .writeVar(page.after())
+                        .writeVar(page.limit())
+                        .writeBoolean(page.closed());
+            case Query.Incident one -> out.writeByte(INCIDENT).writeVar(one.incident());
+            case Query.Transactions page ->
+                out.writeByte(TRANSACTIONS).writeVar(page.after()).writeVar(page.limit());
+            case Query.Search search -> encodeSearch(out, search);
+            case Query.Transaction one -> one.gtrid().writeTo(out.writeByte(TRANSACTION));
+            case Query.Resources page -> {
+                ResourceName after = page.after();
+                out.writeByte(RESOURCES)
+                        .writeString(after == null ? "" : after.value())
+                        .writeVar(page.limit());
+            }
+            case Query.Resource one ->
+                out.writeByte(RESOURCE).writeString(one.resource().value());
+            case Query.Audit page ->
+                out.writeByte(AUDIT)
+                        .writeVar(page.after())
+                        .writeVar(page.limit())
+                        .writeString(page.who())
+                        .writeString(page.what())
+                        .writeLong(page.sinceMs());
+            case Query.Rehearse rehearse -> CommandCodec.write(out.writeByte(REHEARSE), rehearse.command());
         }
         return out.toByteArray();
     }
@@ -87,39 +106,6 @@ public final class QueryCodec {
         } else if (query instanceof LockQuery.Claims claims) {
             LockCodec.writeNumbers(
                     out.writeByte(CLAIMS).writeVar(claims.session().index()), claims.claims());
-        }
-    }
-
-    private static void encodeOperators(ByteWriter out, Query query) {
-        if (query instanceof Query.Incidents page) {
-            out.writeByte(INCIDENTS)
-                    .writeVar(page.after())
-                    .writeVar(page.limit())
-                    .writeBoolean(page.closed());
-        } else if (query instanceof Query.Incident one) {
-            out.writeByte(INCIDENT).writeVar(one.incident());
-        } else if (query instanceof Query.Transactions page) {
-            out.writeByte(TRANSACTIONS).writeVar(page.after()).writeVar(page.limit());
-        } else if (query instanceof Query.Search search) {
-            encodeSearch(out, search);
-        } else if (query instanceof Query.Transaction one) {
-            one.gtrid().writeTo(out.writeByte(TRANSACTION));
-        } else if (query instanceof Query.Resources page) {
-            ResourceName after = page.after();
-            out.writeByte(RESOURCES)
-                    .writeString(after == null ? "" : after.value())
-                    .writeVar(page.limit());
-        } else if (query instanceof Query.Resource one) {
-            out.writeByte(RESOURCE).writeString(one.resource().value());
-        } else if (query instanceof Query.Audit page) {
-            out.writeByte(AUDIT)
-                    .writeVar(page.after())
-                    .writeVar(page.limit())
-                    .writeString(page.who())
-                    .writeString(page.what())
-                    .writeLong(page.sinceMs());
-        } else if (query instanceof Query.Rehearse rehearse) {
-            CommandCodec.write(out.writeByte(REHEARSE), rehearse.command());
         }
     }
 

@@ -36,53 +36,40 @@ public final class ResultCodec {
 
     public static byte[] encode(Result result) {
         ByteWriter out = new ByteWriter(16);
-        if (result instanceof Result.Done) {
-            out.writeByte(DONE);
-        } else if (result instanceof Result.NotApplicable) {
-            out.writeByte(NOT_APPLICABLE);
-        } else if (result instanceof Result.SessionOpened opened) {
-            out.writeByte(SESSION_OPENED).writeVar(opened.session().index());
-        } else if (result instanceof Result.SessionEnded ended) {
-            out.writeByte(SESSION_ENDED).writeVar(ended.session().index());
-        } else if (result instanceof Result.Decided decided) {
-            out.writeByte(DECIDED);
-            Enums.write(out, decided.outcome());
-            Enums.write(out, decided.reason());
-        } else if (result instanceof Result.Joined joined) {
-            out.writeByte(JOINED).writeVar(joined.place());
-        } else if (result instanceof Result.JoinsDiffer differ) {
-            CommandCodec.writeSessions(out.writeByte(JOINS_DIFFER), differ.joins());
-        } else if (result instanceof Result.AgentRegistered registered) {
-            out.writeByte(AGENT_REGISTERED).writeBoolean(registered.active());
-        } else if (result instanceof Result.IncidentOpened incident) {
-            out.writeByte(INCIDENT_OPENED).writeVar(incident.incident());
-        } else if (result instanceof Result.Duplicate) {
-            out.writeByte(DUPLICATE);
-        } else if (result instanceof Result.Refused refused) {
-            out.writeByte(REFUSED).writeString(refused.why());
-        } else if (result instanceof Result.OtherDatabase other) {
-            out.writeByte(OTHER_DATABASE).writeString(other.known()).writeString(other.by());
-        } else if (result instanceof Result.Suspended suspended) {
-            out.writeByte(SUSPENDED).writeString(suspended.resource().value());
-        } else if (result instanceof Result.Outcomes outcomes) {
-            out.writeByte(OUTCOMES).writeVar(outcomes.outcomes().size());
-            outcomes.outcomes().forEach(outcome -> Enums.write(out, outcome));
-        } else {
-            writeLock(out, result);
+        switch (result) {
+            case Result.Done _ -> out.writeByte(DONE);
+            case Result.NotApplicable _ -> out.writeByte(NOT_APPLICABLE);
+            case Result.SessionOpened opened ->
+                out.writeByte(SESSION_OPENED).writeVar(opened.session().index());
+            case Result.SessionEnded ended ->
+                out.writeByte(SESSION_ENDED).writeVar(ended.session().index());
+            case Result.Decided decided -> {
+                out.writeByte(DECIDED);
+                Enums.write(out, decided.outcome());
+                Enums.write(out, decided.reason());
+            }
+            case Result.Joined joined -> out.writeByte(JOINED).writeVar(joined.place());
+            case Result.JoinsDiffer differ -> CommandCodec.writeSessions(out.writeByte(JOINS_DIFFER), differ.joins());
+            case Result.AgentRegistered registered ->
+                out.writeByte(AGENT_REGISTERED).writeBoolean(registered.active());
+            case Result.IncidentOpened incident ->
+                out.writeByte(INCIDENT_OPENED).writeVar(incident.incident());
+            case Result.Duplicate _ -> out.writeByte(DUPLICATE);
+            case Result.Refused refused -> out.writeByte(REFUSED).writeString(refused.why());
+            case Result.OtherDatabase other ->
+                out.writeByte(OTHER_DATABASE).writeString(other.known()).writeString(other.by());
+            case Result.Suspended suspended ->
+                out.writeByte(SUSPENDED).writeString(suspended.resource().value());
+            case Result.Outcomes outcomes -> {
+                out.writeByte(OUTCOMES).writeVar(outcomes.outcomes().size());
+                outcomes.outcomes().forEach(outcome -> Enums.write(out, outcome));
+            }
+            case Result.LockGranted granted -> out.writeByte(LOCK_GRANTED).writeVar(granted.token());
+            case Result.LockQueued _ -> out.writeByte(LOCK_QUEUED);
+            case Result.LockTaken _ -> out.writeByte(LOCK_TAKEN);
+            case Result.LockDeadlock deadlock -> out.writeByte(LOCK_DEADLOCK).writeString(deadlock.cycle());
         }
         return out.toByteArray();
-    }
-
-    private static void writeLock(ByteWriter out, Result result) {
-        if (result instanceof Result.LockGranted granted) {
-            out.writeByte(LOCK_GRANTED).writeVar(granted.token());
-        } else if (result instanceof Result.LockQueued) {
-            out.writeByte(LOCK_QUEUED);
-        } else if (result instanceof Result.LockTaken) {
-            out.writeByte(LOCK_TAKEN);
-        } else if (result instanceof Result.LockDeadlock deadlock) {
-            out.writeByte(LOCK_DEADLOCK).writeString(deadlock.cycle());
-        }
     }
 
     /** @throws MalformedBytesException if these bytes are no result of this version */

@@ -99,38 +99,36 @@ public final class Changes {
     }
 
     private static int changedBy(Command command) {
-        if (command instanceof Command.FromSession request) {
-            return changedBy(request.body());
-        } else if (command instanceof Command.EndSession) {
-            return of(Topic.TRANSACTIONS, Topic.LOCKS, Topic.RESOURCES);
-        } else if (command instanceof Command.FromOperator) {
-            return EVERYTHING;
-        } else if (command instanceof Command.EndLockDelays) {
-            return of(Topic.LOCKS);
-        } else if (command instanceof Command.LeaderStarted) {
-            return of(Topic.MEMBERS, Topic.LOCKS); // it ends the minimum times that are over
-        }
-        return command instanceof Command.RaiseVersion ? of(Topic.MEMBERS) : NOTHING;
+        return switch (command) {
+            case Command.FromSession request -> changedBy(request.body());
+            case Command.EndSession _ -> of(Topic.TRANSACTIONS, Topic.LOCKS, Topic.RESOURCES);
+            case Command.FromOperator _ -> EVERYTHING;
+            case Command.EndLockDelays _ -> of(Topic.LOCKS);
+            case Command.LeaderStarted _ -> of(Topic.MEMBERS, Topic.LOCKS); // it ends the minimum times that are over
+            case Command.RaiseVersion _ -> of(Topic.MEMBERS);
+            default -> NOTHING;
+        };
     }
 
     private static int changedBy(SessionCommand request) {
-        if (request instanceof RegistryCommand
-                || request instanceof SessionCommand.DescribeService
-                || request instanceof DeciderCommand.DecidesIn
-                || request instanceof DeciderCommand.Admitted
-                || request instanceof DeciderCommand.Unreported
-                || request instanceof DeciderCommand.Counted
-                || request instanceof DeciderCommand.Reached) {
-            return NOTHING; // most of them renew something; effects tell of changed instances
-        } else if (request instanceof LockCommand && !(request instanceof LockCommand.Announce)) {
-            return of(Topic.LOCKS);
-        } else if (request instanceof SessionCommand.RegisterAgent
-                || request instanceof SessionCommand.UnregisterAgent
-                || request instanceof SessionCommand.Scanned
-                || request instanceof SessionCommand.Recognize) {
-            return of(Topic.RESOURCES);
-        }
-        return request instanceof SessionCommand.OpenIncident ? of(Topic.INCIDENTS) : of(Topic.TRANSACTIONS);
+        return switch (request) {
+            // most of them renew something; effects tell of changed instances
+            case RegistryCommand _,
+                    SessionCommand.DescribeService _,
+                    DeciderCommand.DecidesIn _,
+                    DeciderCommand.Admitted _,
+                    DeciderCommand.Unreported _,
+                    DeciderCommand.Counted _,
+                    DeciderCommand.Reached _ -> NOTHING;
+            case LockCommand.Announce _ -> of(Topic.TRANSACTIONS);
+            case LockCommand _ -> of(Topic.LOCKS);
+            case SessionCommand.RegisterAgent _,
+                    SessionCommand.UnregisterAgent _,
+                    SessionCommand.Scanned _,
+                    SessionCommand.Recognize _ -> of(Topic.RESOURCES);
+            case SessionCommand.OpenIncident _ -> of(Topic.INCIDENTS);
+            default -> of(Topic.TRANSACTIONS);
+        };
     }
 
     private static int changedBy(Effect effect) {

@@ -70,22 +70,19 @@ final class RecentCommands {
     }
 
     private static int eventsIn(SessionCommand request) {
-        if (request instanceof SessionCommand.Decide decide) {
-            return 1 + decide.branches().size() + decide.tokens().size() / TOKENS_PER_EVENT;
-        } else if (request instanceof SessionCommand.Finished finished) {
-            return finished.branches().size();
-        } else if (request instanceof SessionCommand.Join) {
-            return 1;
-        } else if (request instanceof LockCommand.Announce announce) {
-            return 1 + announce.branches().size() + announce.tokens().size() / TOKENS_PER_EVENT;
-        } else if (request instanceof DeciderCommand.Settle settle) {
-            return settle.gtrids().size();
-        } else if (request instanceof DeciderCommand.Settled settled) {
-            return settled.committed().size() + settled.not().size();
-        } else if (request instanceof DeciderCommand.Committed committed) {
-            return committed.transactions().size();
-        }
-        return 0;
+        return switch (request) {
+            case SessionCommand.Decide decide ->
+                1 + decide.branches().size() + decide.tokens().size() / TOKENS_PER_EVENT;
+            case SessionCommand.Finished finished -> finished.branches().size();
+            case SessionCommand.Join _ -> 1;
+            case LockCommand.Announce announce ->
+                1 + announce.branches().size() + announce.tokens().size() / TOKENS_PER_EVENT;
+            case DeciderCommand.Settle settle -> settle.gtrids().size();
+            case DeciderCommand.Settled settled ->
+                settled.committed().size() + settled.not().size();
+            case DeciderCommand.Committed committed -> committed.transactions().size();
+            default -> 0;
+        };
     }
 
     List<TransactionEvent> eventsOf(Gtrid gtrid, Function<SessionId, String> names) {

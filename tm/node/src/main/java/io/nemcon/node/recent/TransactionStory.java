@@ -68,23 +68,25 @@ final class TransactionStory {
     }
 
     private void tell(long atMs, SessionId by, SessionCommand request, Result result) {
-        if (request instanceof SessionCommand.Decide decide && decide.gtrid().equals(gtrid)) {
-            decide(atMs, by, decide, result);
-        } else if (request instanceof SessionCommand.Finished finished) {
-            finished.branches().forEach(one -> finished(atMs, by, one));
-        } else if (request instanceof SessionCommand.Join join && join.gtrid().equals(gtrid)) {
-            if (result instanceof Result.Joined) {
-                sessions.add(by);
-                add(What.JOINED, atMs, by, "", gtrid);
+        switch (request) {
+            case SessionCommand.Decide decide when decide.gtrid().equals(gtrid) -> decide(atMs, by, decide, result);
+            case SessionCommand.Finished finished -> finished.branches().forEach(one -> finished(atMs, by, one));
+            case SessionCommand.Join join
+            when join.gtrid().equals(gtrid) -> {
+                if (result instanceof Result.Joined) {
+                    sessions.add(by);
+                    add(What.JOINED, atMs, by, "", gtrid);
+                }
             }
-        } else if (request instanceof LockCommand.Announce announce
-                && announce.gtrid().equals(gtrid)) {
-            for (DecidedBranch branch : announce.branches()) {
-                remember(branch);
-                add(What.ANNOUNCED, atMs, by, branch.resource().value(), branch.id(gtrid));
+            case LockCommand.Announce announce
+            when announce.gtrid().equals(gtrid) -> {
+                for (DecidedBranch branch : announce.branches()) {
+                    remember(branch);
+                    add(What.ANNOUNCED, atMs, by, branch.resource().value(), branch.id(gtrid));
+                }
             }
-        } else if (request instanceof DeciderCommand deciding) {
-            tell(atMs, by, deciding);
+            case DeciderCommand deciding -> tell(atMs, by, deciding);
+            default -> {}
         }
     }
 

@@ -100,25 +100,25 @@ public final class Json {
     }
 
     private static void write(JsonGenerator out, Object value) throws IOException {
-        if (value instanceof Json object) {
-            write(out, object.fields);
-        } else if (value instanceof Map<?, ?> map) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : map.entrySet()) {
-                out.writeFieldName(field.getKey().toString());
-                write(out, field.getValue());
+        switch (value) {
+            case Json object -> write(out, object.fields);
+            case Map<?, ?> map -> {
+                out.writeStartObject();
+                for (Map.Entry<?, ?> field : map.entrySet()) {
+                    out.writeFieldName(field.getKey().toString());
+                    write(out, field.getValue());
+                }
+                out.writeEndObject();
             }
-            out.writeEndObject();
-        } else if (value instanceof Collection<?> elements) {
-            out.writeStartArray();
-            for (Object element : elements) {
-                write(out, element);
+            case Collection<?> elements -> {
+                out.writeStartArray();
+                for (Object element : elements) {
+                    write(out, element);
+                }
+                out.writeEndArray();
             }
-            out.writeEndArray();
-        } else if (value instanceof Raw raw) {
-            out.writeRawValue(raw.text());
-        } else {
-            out.writeObject(value);
+            case Raw raw -> out.writeRawValue(raw.text());
+            case null, default -> out.writeObject(value);
         }
     }
 

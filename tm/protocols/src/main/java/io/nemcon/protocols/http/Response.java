@@ -45,15 +45,15 @@ public record Response(int status, Map<String, String> headers, Body body) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         String message = String.valueOf(cause.getMessage());
-        if (cause instanceof RefusedException refused) {
-            return text(refused.status(), message);
-        } else if (cause instanceof IllegalArgumentException) {
-            return text(BAD_REQUEST, message);
-        } else if (cause instanceof GroupException || cause instanceof WireException) {
-            return text(UNAVAILABLE, message);
-        }
-        LOG.error("a request of a Eureka or Consul client has failed. Please report this", cause);
-        return text(INTERNAL_ERROR, "internal error: see the log of the node");
+        return switch (cause) {
+            case RefusedException refused -> text(refused.status(), message);
+            case IllegalArgumentException _ -> text(BAD_REQUEST, message);
+            case GroupException _, WireException _ -> text(UNAVAILABLE, message);
+            default -> {
+                LOG.error("a request of a Eureka or Consul client has failed. Please report this", cause);
+                yield text(INTERNAL_ERROR, "internal error: see the log of the node");
+            }
+        };
     }
 
     public Response with(Map<String, String> otherHeaders) {

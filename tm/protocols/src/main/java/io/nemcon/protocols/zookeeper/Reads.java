@@ -121,29 +121,33 @@ final class Reads {
     }
 
     private Reply read(Record body) throws RefusedException {
-        if (body instanceof GetDataRequest get) {
-            Node node = readable(text(get.getPath()), get.getWatch(), Watches.DATA);
-            return Reply.of(new GetDataResponse(node.data(), Reply.stat(node.stat())));
-        } else if (body instanceof ExistsRequest exists) {
-            return exists(text(exists.getPath()), exists.getWatch());
-        } else if (body instanceof GetChildren2Request get) {
-            Node node = readable(text(get.getPath()), get.getWatch(), Watches.CHILDREN);
-            return Reply.of(new GetChildren2Response(List.copyOf(node.childNames()), Reply.stat(node.stat())));
-        } else if (body instanceof GetChildrenRequest get) {
-            Node node = readable(text(get.getPath()), get.getWatch(), Watches.CHILDREN);
-            return Reply.of(new GetChildrenResponse(List.copyOf(node.childNames())));
-        } else if (body instanceof GetACLRequest get) {
-            return acl(text(get.getPath()));
-        } else if (body instanceof GetAllChildrenNumberRequest get) {
-            Node node = nodes.require(text(get.getPath()), Acl.READ, client.identities());
-            return Reply.of(new GetAllChildrenNumberResponse(nodes.descendantsOf(node)));
-        } else if (body instanceof GetEphemeralsRequest get) {
-            String prefix = text(get.getPrefixPath()).strip();
-            return Reply.of(new GetEphemeralsResponse(nodes.ephemeralOf(client.session()).stream()
-                    .filter(path -> path.startsWith(prefix))
-                    .toList()));
-        }
-        return changeWatches(body);
+        return switch (body) {
+            case GetDataRequest get -> {
+                Node node = readable(text(get.getPath()), get.getWatch(), Watches.DATA);
+                yield Reply.of(new GetDataResponse(node.data(), Reply.stat(node.stat())));
+            }
+            case ExistsRequest exists -> exists(text(exists.getPath()), exists.getWatch());
+            case GetChildren2Request get -> {
+                Node node = readable(text(get.getPath()), get.getWatch(), Watches.CHILDREN);
+                yield Reply.of(new GetChildren2Response(List.copyOf(node.childNames()), Reply.stat(node.stat())));
+            }
+            case GetChildrenRequest get -> {
+                Node node = readable(text(get.getPath()), get.getWatch(), Watches.CHILDREN);
+                yield Reply.of(new GetChildrenResponse(List.copyOf(node.childNames())));
+            }
+            case GetACLRequest get -> acl(text(get.getPath()));
+            case GetAllChildrenNumberRequest get -> {
+                Node node = nodes.require(text(get.getPath()), Acl.READ, client.identities());
+                yield Reply.of(new GetAllChildrenNumberResponse(nodes.descendantsOf(node)));
+            }
+            case GetEphemeralsRequest get -> {
+                String prefix = text(get.getPrefixPath()).strip();
+                yield Reply.of(new GetEphemeralsResponse(nodes.ephemeralOf(client.session()).stream()
+                        .filter(path -> path.startsWith(prefix))
+                        .toList()));
+            }
+            default -> changeWatches(body);
+        };
     }
 
     private Node readable(String path, boolean watch, int kind) throws RefusedException {
@@ -192,28 +196,33 @@ final class Reads {
     }
 
     private Reply changeWatches(Record body) throws RefusedException {
-        if (body instanceof AddWatchRequest add) {
-            if (add.getMode() != ADD_PERSISTENT && add.getMode() != ADD_RECURSIVE) {
-                return Reply.error(Code.BAD_ARGUMENTS);
+        return switch (body) {
+            case AddWatchRequest add -> {
+                if (add.getMode() != ADD_PERSISTENT && add.getMode() != ADD_RECURSIVE) {
+                    yield Reply.error(Code.BAD_ARGUMENTS);
+                }
+                watch(text(add.getPath()), add.getMode() == ADD_RECURSIVE ? Watches.RECURSIVE : Watches.PERSISTENT);
+                yield Reply.of(new ErrorResponse(Code.OK.number()));
             }
-            watch(text(add.getPath()), add.getMode() == ADD_RECURSIVE ? Watches.RECURSIVE : Watches.PERSISTENT);
-            return Reply.of(new ErrorResponse(Code.OK.number()));
-        } else if (body instanceof CheckWatchesRequest check) {
-            boolean found = watches.has(client, text(check.getPath()), kindsOf(check.getType()));
-            return found ? Reply.EMPTY : Reply.error(Code.NO_WATCHER);
-        } else if (body instanceof RemoveWatchesRequest remove) {
-            boolean found = watches.remove(client, text(remove.getPath()), kindsOf(remove.getType()));
-            return found ? Reply.EMPTY : Reply.error(Code.NO_WATCHER);
-        } else if (body instanceof SetWatches set) {
-            return restore(new SetWatches2(
-                    set.getRelativeZxid(),
-                    set.getDataWatches(),
-                    set.getExistWatches(),
-                    set.getChildWatches(),
-                    List.of(),
-                    List.of()));
-        }
-        return body instanceof SetWatches2 set ? restore(set) : Reply.error(Code.UNIMPLEMENTED);
+            case CheckWatchesRequest check -> {
+                boolean found = watches.has(client, text(check.getPath()), kindsOf(check.getType()));
+                yield found ? Reply.EMPTY : Reply.error(Code.NO_WATCHER);
+            }
+            case RemoveWatchesRequest remove -> {
+                boolean found = watches.remove(client, text(remove.getPath()), kindsOf(remove.getType()));
+                yield found ? Reply.EMPTY : Reply.error(Code.NO_WATCHER);
+            }
+            case SetWatches set ->
+                restore(new SetWatches2(
+                        set.getRelativeZxid(),
+                        set.getDataWatches(),
+                        set.getExistWatches(),
+                        set.getChildWatches(),
+                        List.of(),
+                        List.of()));
+            case SetWatches2 set -> restore(set);
+            default -> Reply.error(Code.UNIMPLEMENTED);
+        };
     }
 
     private static int kindsOf(int watcherType) throws RefusedException {

@@ -35,25 +35,29 @@ final class Writes {
     }
 
     private static Operation operation(@Nullable Record body) {
-        if (body instanceof CreateRequest create) {
-            return new Operation.Create(
-                    text(create.getPath()),
-                    create.getData(),
-                    acl(create.getAcl()),
-                    create.getFlags(),
-                    Operation.Create.NO_TTL);
-        } else if (body instanceof CreateTTLRequest create) {
-            return new Operation.Create(
-                    text(create.getPath()), create.getData(), acl(create.getAcl()), create.getFlags(), create.getTtl());
-        } else if (body instanceof DeleteRequest delete) {
-            return new Operation.Delete(text(delete.getPath()), delete.getVersion());
-        } else if (body instanceof SetDataRequest set) {
-            return new Operation.SetData(text(set.getPath()), set.getData(), set.getVersion());
-        } else if (body instanceof SetACLRequest set) {
-            return new Operation.SetAcl(text(set.getPath()), acl(set.getAcl()), set.getVersion());
-        }
-        CheckVersionRequest check = (CheckVersionRequest) requireNonNull(body);
-        return new Operation.Check(text(check.getPath()), check.getVersion());
+        return switch (requireNonNull(body)) {
+            case CreateRequest create ->
+                new Operation.Create(
+                        text(create.getPath()),
+                        create.getData(),
+                        acl(create.getAcl()),
+                        create.getFlags(),
+                        Operation.Create.NO_TTL);
+            case CreateTTLRequest create ->
+                new Operation.Create(
+                        text(create.getPath()),
+                        create.getData(),
+                        acl(create.getAcl()),
+                        create.getFlags(),
+                        create.getTtl());
+            case DeleteRequest delete -> new Operation.Delete(text(delete.getPath()), delete.getVersion());
+            case SetDataRequest set -> new Operation.SetData(text(set.getPath()), set.getData(), set.getVersion());
+            case SetACLRequest set -> new Operation.SetAcl(text(set.getPath()), acl(set.getAcl()), set.getVersion());
+            default -> {
+                CheckVersionRequest check = (CheckVersionRequest) body;
+                yield new Operation.Check(text(check.getPath()), check.getVersion());
+            }
+        };
     }
 
     static List<Acl> acl(@Nullable List<ACL> entries) {

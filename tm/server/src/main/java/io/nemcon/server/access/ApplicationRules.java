@@ -74,24 +74,17 @@ final class ApplicationRules {
 
     /** Denies the queries that an agent sends about a resource, so that a data source does not start there. */
     static void check(Query query, Permissions may) {
-        if (query instanceof Query.Unfinished about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof RestoreQuery about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof Query.Standing about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof DeciderQuery.ToSettle about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof DeciderQuery.ReportsOwed about) {
-            may.requireResource(about.decider());
-        } else if (query instanceof DeciderQuery.ReportsAwaited about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof DeciderQuery.Servers about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof DeciderQuery.Counters about) {
-            may.requireResource(about.resource());
-        } else if (query instanceof DeciderQuery.LogPosition about) {
-            may.requireResource(about.resource());
+        switch (query) {
+            case Query.Unfinished about -> may.requireResource(about.resource());
+            case RestoreQuery about -> may.requireResource(about.resource());
+            case Query.Standing about -> may.requireResource(about.resource());
+            case DeciderQuery.ToSettle about -> may.requireResource(about.resource());
+            case DeciderQuery.ReportsOwed about -> may.requireResource(about.decider());
+            case DeciderQuery.ReportsAwaited about -> may.requireResource(about.resource());
+            case DeciderQuery.Servers about -> may.requireResource(about.resource());
+            case DeciderQuery.Counters about -> may.requireResource(about.resource());
+            case DeciderQuery.LogPosition about -> may.requireResource(about.resource());
+            default -> {}
         }
     }
 

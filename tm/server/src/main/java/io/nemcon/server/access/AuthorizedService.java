@@ -133,17 +133,15 @@ public final class AuthorizedService implements WireService {
 
     private void fail(WireCall call, Throwable failure) {
         String why = String.valueOf(failure.getMessage());
-        if (failure instanceof PermissionDeniedException) {
-            deny(call, why);
-        } else if (failure instanceof NotLeaderException notLeader) {
-            call.fail(WireStatus.NOT_LEADER, why, notLeader.leader());
-        } else if (failure instanceof GroupException) {
-            call.fail(WireStatus.UNAVAILABLE, why, "");
-        } else {
-            call.fail(
-                    WireStatus.REFUSED,
-                    "the request is invalid, or this node's version does not support it: " + why,
-                    "");
+        switch (failure) {
+            case PermissionDeniedException _ -> deny(call, why);
+            case NotLeaderException notLeader -> call.fail(WireStatus.NOT_LEADER, why, notLeader.leader());
+            case GroupException _ -> call.fail(WireStatus.UNAVAILABLE, why, "");
+            default ->
+                call.fail(
+                        WireStatus.REFUSED,
+                        "the request is invalid, or this node's version does not support it: " + why,
+                        "");
         }
     }
 

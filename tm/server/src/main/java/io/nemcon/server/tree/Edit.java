@@ -59,16 +59,16 @@ final class Edit {
     }
 
     private Result carryOut(Operation operation, long session, List<Identity> caller) throws RefusedException {
-        if (operation instanceof Operation.Create create) {
-            return create(create, session, caller);
-        } else if (operation instanceof Operation.Delete delete) {
-            return delete(delete, caller);
-        } else if (operation instanceof Operation.SetData setData) {
-            return setData(setData, caller);
-        } else if (operation instanceof Operation.SetAcl setAcl) {
-            return setAcl(setAcl, caller);
-        }
-        Operation.Check check = (Operation.Check) operation;
+        return switch (operation) {
+            case Operation.Create create -> create(create, session, caller);
+            case Operation.Delete delete -> delete(delete, caller);
+            case Operation.SetData setData -> setData(setData, caller);
+            case Operation.SetAcl setAcl -> setAcl(setAcl, caller);
+            case Operation.Check check -> check(check, caller);
+        };
+    }
+
+    private Result check(Operation.Check check, List<Identity> caller) throws RefusedException {
         requireValid(check.path());
         requireVersion(check.version(), nodes.require(check.path(), Acl.READ, caller).version);
         return new Result(Code.OK, check.path(), null);

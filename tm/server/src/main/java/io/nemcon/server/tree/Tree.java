@@ -83,32 +83,30 @@ public final class Tree {
         fixedLimits = TreeLimits.areFixedIn(ledgerVersion);
         zxid++;
         timeMs = Math.max(timeMs, entryTimeMs);
-        if (command instanceof TreeCommand.Write write) {
-            Code code = check(write.session(), write.connection());
-            return code == Code.OK ? edit().write(write) : Outcome.of(code);
-        } else if (command instanceof TreeCommand.OpenSession open) {
-            return open(open);
-        } else if (command instanceof TreeCommand.AttachSession attach) {
-            return attach(attach);
-        } else if (command instanceof TreeCommand.CloseSession close) {
-            return end(close.session(), close.connection());
-        } else if (command instanceof TreeCommand.ExpireSession expire) {
-            return end(expire.session(), expire.lastConnection());
-        } else if (command instanceof TreeCommand.CleanUp cleanUp) {
-            return cleanUp(cleanUp.path());
-        } else if (command instanceof TreeCommand.Remove remove) {
-            return remove(remove.path());
-        } else if (command instanceof TreeCommand.Import imported) {
-            zxid = Math.max(zxid, imported.zxidMin());
-            Edit edit = edit();
-            imported.nodes().forEach(edit::add);
-            return edit.done();
-        } else if (command instanceof TreeCommand.CompareHash compare) {
-            return compare(compare);
-        }
-        notedZxid = zxid;
-        notedHash = TreeSnapshot.hash(this);
-        return Outcome.of(Code.OK);
+        return switch (command) {
+            case TreeCommand.Write write -> {
+                Code code = check(write.session(), write.connection());
+                yield code == Code.OK ? edit().write(write) : Outcome.of(code);
+            }
+            case TreeCommand.OpenSession open -> open(open);
+            case TreeCommand.AttachSession attach -> attach(attach);
+            case TreeCommand.CloseSession close -> end(close.session(), close.connection());
+            case TreeCommand.ExpireSession expire -> end(expire.session(), expire.lastConnection());
+            case TreeCommand.CleanUp cleanUp -> cleanUp(cleanUp.path());
+            case TreeCommand.Remove remove -> remove(remove.path());
+            case TreeCommand.Import imported -> {
+                zxid = Math.max(zxid, imported.zxidMin());
+                Edit edit = edit();
+                imported.nodes().forEach(edit::add);
+                yield edit.done();
+            }
+            case TreeCommand.CompareHash compare -> compare(compare);
+            case TreeCommand.NoteHash _ -> {
+                notedZxid = zxid;
+                notedHash = TreeSnapshot.hash(this);
+                yield Outcome.of(Code.OK);
+            }
+        };
     }
 
     private Edit edit() {

@@ -46,32 +46,32 @@ public final class TreeCodec {
 
     /** Appends a command to a batch. */
     public static void write(ByteWriter out, TreeCommand command) {
-        if (command instanceof TreeCommand.Write write) {
-            out.writeByte(WRITE).writeLong(write.connection()).writeLong(write.session());
-            out.writeVar(write.caller().size());
-            write.caller().forEach(identity -> write(out, identity));
-            out.writeVar(write.operations().size());
-            write.operations().forEach(operation -> write(out, operation));
-        } else if (command instanceof TreeCommand.OpenSession open) {
-            out.writeByte(OPEN_SESSION).writeLong(open.connection());
-            out.writeRaw(open.passwordHash()).writeInt(open.timeoutMs());
-        } else if (command instanceof TreeCommand.AttachSession attach) {
-            out.writeByte(ATTACH_SESSION).writeLong(attach.connection()).writeLong(attach.session());
-            out.writeRaw(attach.passwordHash()).writeInt(attach.timeoutMs());
-        } else if (command instanceof TreeCommand.CloseSession close) {
-            out.writeByte(CLOSE_SESSION).writeLong(close.connection()).writeLong(close.session());
-        } else if (command instanceof TreeCommand.ExpireSession expire) {
-            out.writeByte(EXPIRE_SESSION).writeLong(expire.session()).writeLong(expire.lastConnection());
-        } else if (command instanceof TreeCommand.CleanUp cleanUp) {
-            writeText(out.writeByte(CLEAN_UP), cleanUp.path());
-        } else if (command instanceof TreeCommand.CompareHash compare) {
-            out.writeByte(COMPARE_HASH).writeLong(compare.atZxid()).writeLong(compare.hash());
-        } else if (command instanceof TreeCommand.Import imported) {
-            writeImport(out, imported);
-        } else if (command instanceof TreeCommand.Remove remove) {
-            writeText(out.writeByte(REMOVE), remove.path());
-        } else {
-            out.writeByte(NOTE_HASH);
+        switch (command) {
+            case TreeCommand.Write write -> {
+                out.writeByte(WRITE).writeLong(write.connection()).writeLong(write.session());
+                out.writeVar(write.caller().size());
+                write.caller().forEach(identity -> write(out, identity));
+                out.writeVar(write.operations().size());
+                write.operations().forEach(operation -> write(out, operation));
+            }
+            case TreeCommand.OpenSession open -> {
+                out.writeByte(OPEN_SESSION).writeLong(open.connection());
+                out.writeRaw(open.passwordHash()).writeInt(open.timeoutMs());
+            }
+            case TreeCommand.AttachSession attach -> {
+                out.writeByte(ATTACH_SESSION).writeLong(attach.connection()).writeLong(attach.session());
+                out.writeRaw(attach.passwordHash()).writeInt(attach.timeoutMs());
+            }
+            case TreeCommand.CloseSession close ->
+                out.writeByte(CLOSE_SESSION).writeLong(close.connection()).writeLong(close.session());
+            case TreeCommand.ExpireSession expire ->
+                out.writeByte(EXPIRE_SESSION).writeLong(expire.session()).writeLong(expire.lastConnection());
+            case TreeCommand.CleanUp cleanUp -> writeText(out.writeByte(CLEAN_UP), cleanUp.path());
+            case TreeCommand.CompareHash compare ->
+                out.writeByte(COMPARE_HASH).writeLong(compare.atZxid()).writeLong(compare.hash());
+            case TreeCommand.Import imported -> writeImport(out, imported);
+            case TreeCommand.Remove remove -> writeText(out.writeByte(REMOVE), remove.path());
+            case TreeCommand.NoteHash _ -> out.writeByte(NOTE_HASH);
         }
     }
 
@@ -114,23 +114,27 @@ public final class TreeCodec {
     }
 
     private static void write(ByteWriter out, Operation operation) {
-        if (operation instanceof Operation.Create create) {
-            writeText(out.writeByte(CREATE), create.path());
-            writeData(out, create.data());
-            writeAcl(out, create.acl());
-            out.writeInt(create.flags()).writeLong(create.ttlMs());
-        } else if (operation instanceof Operation.Delete delete) {
-            writeText(out.writeByte(DELETE), delete.path()).writeInt(delete.version());
-        } else if (operation instanceof Operation.SetData setData) {
-            writeText(out.writeByte(SET_DATA), setData.path());
-            writeData(out, setData.data());
-            out.writeInt(setData.version());
-        } else if (operation instanceof Operation.SetAcl setAcl) {
-            writeText(out.writeByte(SET_ACL), setAcl.path());
-            writeAcl(out, setAcl.acl());
-            out.writeInt(setAcl.version());
-        } else if (operation instanceof Operation.Check check) {
-            writeText(out.writeByte(CHECK), check.path()).writeInt(check.version());
+        switch (operation) {
+            case Operation.Create create -> {
+                writeText(out.writeByte(CREATE), create.path());
+                writeData(out, create.data());
+                writeAcl(out, create.acl());
+                out.writeInt(create.flags()).writeLong(create.ttlMs());
+            }
+            case Operation.Delete delete ->
+                writeText(out.writeByte(DELETE), delete.path()).writeInt(delete.version());
+            case Operation.SetData setData -> {
+                writeText(out.writeByte(SET_DATA), setData.path());
+                writeData(out, setData.data());
+                out.writeInt(setData.version());
+            }
+            case Operation.SetAcl setAcl -> {
+                writeText(out.writeByte(SET_ACL), setAcl.path());
+                writeAcl(out, setAcl.acl());
+                out.writeInt(setAcl.version());
+            }
+            case Operation.Check check ->
+                writeText(out.writeByte(CHECK), check.path()).writeInt(check.version());
         }
     }
 

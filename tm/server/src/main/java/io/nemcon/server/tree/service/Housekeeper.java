@@ -59,16 +59,13 @@ final class Housekeeper {
     }
 
     void applied(TreeCommand command, Outcome outcome, Tree tree) {
-        if (command instanceof TreeCommand.AttachSession attach && outcome.code() == Code.OK) {
-            forget(attach.session());
-        } else if (command instanceof TreeCommand.CloseSession close && outcome.code() == Code.OK) {
-            forget(close.session());
-        } else if (command instanceof TreeCommand.ExpireSession expire && outcome.code() != Code.SESSION_MOVED) {
-            forget(expire.session());
-        } else if (command instanceof TreeCommand.NoteHash) {
-            hashNoted = true;
-        } else if (command instanceof TreeCommand.CompareHash) {
-            hashedZxid = tree.zxid();
+        switch (command) {
+            case TreeCommand.AttachSession attach when outcome.code() == Code.OK -> forget(attach.session());
+            case TreeCommand.CloseSession close when outcome.code() == Code.OK -> forget(close.session());
+            case TreeCommand.ExpireSession expire when outcome.code() != Code.SESSION_MOVED -> forget(expire.session());
+            case TreeCommand.NoteHash _ -> hashNoted = true;
+            case TreeCommand.CompareHash _ -> hashedZxid = tree.zxid();
+            default -> {}
         }
     }
 
