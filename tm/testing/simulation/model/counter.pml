@@ -7,6 +7,9 @@
  * The database's history is a list of states. A failover or a restore goes back to any of them, once, at any moment.
  * Work on the new server does not wait for a check, so the step has to be safe by itself.
  *
+ * A living writer repeats its last step if the server has the step before it and the commits between the two. Every check
+ * waits for that.
+ *
  * Properties: a lost commit is noticed in the end if its writer lives, or if a step after it was reported, whoever made
  * that step. Nothing is noticed unless the database has lost something.
  */
@@ -23,11 +26,19 @@ byte known, knownOfSuccessor;
 bool incident;
 
 /* the writer */
-byte uncounted, stepped, attempts, removable;
+byte uncounted, stepped, attempts, removable, previous, lastKeys;
 bool alive = true;
 
 /* for the properties */
 byte made, covered, reported;
+bool repeated;
+
+#ifdef BUG_REPEATSBLINDLY
+#define PROVEN (row >= previous)
+#else
+#define PROVEN (row >= previous && (markers & lastKeys) == lastKeys)
+#endif
+#define REPEATABLE (alive && !incident && previous != 0 && row < stepped && PROVEN)
 
 inline log() {
     if
@@ -83,8 +94,9 @@ active proctype counter() {
     byte keys, value;
 end:
     do
+    :: atomic { REPEATABLE -> row = stepped; repeated = true }
     :: atomic {
-            alive && !incident && uncounted != 0 && attempts < COMMITS + 1 ->
+            alive && !incident && !REPEATABLE && uncounted != 0 && attempts < COMMITS + 1 ->
             keys = uncounted; attempts++; value = attempts;
             if
 #ifndef BUG_NOMARKERS
@@ -100,6 +112,7 @@ end:
         :: value == 0 /* refused */
         :: value != 0 && attempts == 1 /* its answer was lost, so the commits stay uncounted */
         :: atomic { value != 0 ->
+                previous = stepped; lastKeys = keys;
                 stepped = value; uncounted = uncounted & ~keys; removable = removable | keys; covered = covered | keys
             };
             atomic {
@@ -143,7 +156,13 @@ active proctype agent() {
 #ifdef BUG_NOSECONDQUERY
     :: found < seen -> notice()
 #else
-    :: atomic { found < seen && known != 0 -> notice() }
+    :: atomic { found < seen && known != 0 ->
+            !REPEATABLE;
+            if
+            :: repeated && row >= seen
+            :: else -> notice()
+            fi
+        }
 #endif
     :: else
     fi
@@ -157,6 +176,9 @@ active proctype admission() {
         noticed = incident || row < known || successorRow < knownOfSuccessor ||
             alive && (row < stepped || (markers & uncounted) != uncounted);
         assert(!noticed || wentBack);
+#ifdef COVER2
+        assert(noticed || !repeated); /* work goes on after the loss of a step */
+#endif
         assert(noticed || (commits & reported) == reported);
         assert(noticed || !alive || (commits & made) == made)
     }

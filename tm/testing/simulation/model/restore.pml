@@ -5,11 +5,13 @@
  * the other. Later one of them is restored, or both, one after the other. The check of transaction numbers may notice
  * a restore or miss it. The operator knows which databases are restored, but may close an incident without saying so.
  *
+ * With FAILOVER a standby may also take over that lacks only the commit of a prepared branch, while the application lives.
+ *
  * Asserted:
  *   - Recovery makes no half transaction: if both databases are restored, an agent commits a branch that a restore has
  *     brought back only if the other branch is committed or prepared as well.
  *   - No branch is rolled back that the other restored database has committed.
- *   - No incident is opened without a restore.
+ *   - No incident is opened without a restore, except after a failover whose application has ended.
  *   - When nothing more can happen, no branch is prepared.
  *
  * The rules, each with a planted bug:
@@ -21,6 +23,7 @@
  *   UNLISTED     A commit that the ledger learned without its branches has no finished ones (with LASTRESOURCE).
  *   LAZYSIGN     Where a crash can undo phase two, a finished branch is no sign of a restore (with LAZY).
  *   CLOSEFREES   Closing the incident without a choice does not release the branches.
+ *   DEADOWNER    A finished branch is committed again only if its owner lives, and the check finds no loss.
  *   HOLDSABORTS  Aborted branches are rolled back at once.
  *
  * A limit, which is expected to fail:
@@ -37,6 +40,7 @@ bool backedUp[2], restored[2];
 bool both;         /* the operator is going to restore both */
 bool unchecked[2]; /* restored, and no agent has connected since */
 bool crashed;      /* a database has lost an unforced commit */
+bool failedOver;   /* the first database has lost the commit of its branch, and nothing else */
 bool stopped;      /* the application has ended */
 
 /* the ledger */
@@ -45,6 +49,12 @@ mtype scope[2] = NOSCOPE;
 bool unfinished[2], incident[2], held[2], released[2], resolved, unlisted;
 bool unreviewed[2]; /* an incident was closed without a release */
 bool unscanned[2];  /* and no agent has reported a complete scan since */
+
+#ifdef BUG_DEADOWNER
+#define VOUCHED (!incident[i])
+#else
+#define VOUCHED (!stopped)
+#endif
 
 #define ALLRESTORED (restored[0] && (restored[1] || !both))
 
@@ -96,7 +106,7 @@ active proctype Application() {
 }
 
 inline open(i) {
-    assert(restored[i]);
+    assert(restored[i] || (failedOver && stopped));
     if
     :: !incident[i] -> incident[i] = true; scope[i] = NOSCOPE; released[i] = false; unreviewed[i] = false;
         unscanned[i] = false
@@ -150,6 +160,9 @@ end:
     :: atomic { !unchecked[i] && db[i] == COMMITTED && unfinished[i] -> unfinished[i] = false; held[i] = false }
     :: atomic { !unchecked[i] && db[i] != PREPARED && (released[i] || unscanned[i]) -> /* a complete scan */
         released[i] = false; unscanned[i] = false }
+#ifdef FAILOVER
+    :: atomic { i == 0 && backedUp[0] && !both && !failedOver && !stopped && db[i] == COMMITTED -> failedOver = true; db[i] = PREPARED }
+#endif
 #ifdef LAZY
     :: atomic { !crashed && !restored[i] && db[i] == COMMITTED -> crashed = true; db[i] = PREPARED }
 #endif
@@ -167,7 +180,11 @@ end:
 #ifdef BUG_LISTFIRST
             :: !unchecked[i] && answer == SUSPECT -> open(i)
 #else
-            :: !unchecked[i] && answer == SUSPECT && db[i] == PREPARED -> open(i)
+            :: !unchecked[i] && answer == SUSPECT && db[i] == PREPARED ->
+                if
+                :: VOUCHED -> commit(i)
+                :: else -> open(i)
+                fi
 #endif
             :: else
             fi;

@@ -1,6 +1,9 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.CounterReader;
+import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -50,6 +53,9 @@ final class CounterRow {
     private final ResourceName resource;
     private final AtomicReference<@Nullable OwnStep> lastStep = new AtomicReference<>();
 
+    /** Another lock than that of a step, which may itself be waiting for the check that repeats its predecessor. */
+    private final ReentrantLock repeating = new ReentrantLock();
+
     /** Guards the following fields, and is held during a step. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -73,6 +79,28 @@ final class CounterRow {
     /** Called while an incident says that the database has lost commits, so that they are not reported again later. */
     void lossIsKnown() {
         lastStep.set(null);
+    }
+
+    boolean hasRepeatableStep() {
+        OwnStep step = lastStep.get();
+        return step != null && step.repeatable() != null;
+    }
+
+    /** Makes the last step again if that is all that these rows lack of this process. Returns whether it has tried to. */
+    <X extends Exception> boolean repeatIfLost(CounterRows rows, CounterReader<X> database)
+            throws X, InterruptedException {
+        OwnStep last = lastStep.get();
+        RepeatableStep step = last == null ? null : last.repeatable();
+        if (step == null || !step.isNextIn(rows)) {
+            return false;
+        }
+        repeating.lockInterruptibly();
+        try {
+            database.repeat(step);
+        } finally {
+            repeating.unlock();
+        }
+        return true;
     }
 
     boolean hasUnreportedStep() {
@@ -161,7 +189,7 @@ final class CounterRow {
                     .toList();
             needsNewRow = false;
             unreported = new DeciderCommand.Counted(resource, step.counter(), true, verified);
-            lastStep.set(new OwnStep(step.counter(), false));
+            lastStep.set(new OwnStep(step.counter(), false, null));
         }
         return step;
     }
@@ -180,14 +208,16 @@ final class CounterRow {
             unreported = earlier == null
                     ? new DeciderCommand.Counted(resource, step.counter(), false, List.of())
                     : new DeciderCommand.Counted(resource, step.counter(), earlier.first(), earlier.verified());
-            lastStep.compareAndSet(before, new OwnStep(step.counter(), before.sent()));
+            RepeatableStep repeatable =
+                    step.proof() == null ? null : new RepeatableStep(step.counter(), row.steps(), step.proof());
+            lastStep.compareAndSet(before, new OwnStep(step.counter(), before.sent(), repeatable));
         }
         return step;
     }
 
     private boolean report(CounterWriter database, DeciderCommand.Counted step)
             throws SQLException, GroupUnreachableException, InterruptedException {
-        if (lastStep.updateAndGet(own -> own == null ? null : new OwnStep(own.counter(), true)) == null) {
+        if (lastStep.updateAndGet(own -> own == null ? null : own.asSent()) == null) {
             return false;
         }
         if (!(coordinator.request(step) instanceof Result.Done)) {

@@ -1,6 +1,7 @@
 package io.nemcon.agent;
 
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * knows of it.
  *
  * @param sent whether the coordinator may have heard of its row
+ * @param repeatable null if its loss cannot be told from that of commits
  */
-record OwnStep(Counter counter, boolean sent) {
+record OwnStep(Counter counter, boolean sent, @Nullable RepeatableStep repeatable) {
+
+    OwnStep asSent() {
+        return new OwnStep(counter, true, repeatable);
+    }
 
     /**
      * Returns the steps that the database has to have. If the coordinator has forgotten this row, it may be deleted.

@@ -8,6 +8,7 @@ import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Result;
@@ -192,6 +193,12 @@ final class ResourceAgent implements AutoCloseable {
     /** Whether the database still has to be checked for a restore to an earlier state. Agent thread only. */
     private boolean restoreCheckPending;
 
+    /** Whether the server has changed since a step that this process can repeat, for which other processes may wait. */
+    private boolean mayHaveLostOwnStep;
+
+    /** See {@link CounterCheck#intactWriters}; of the latest check. */
+    private Set<SessionId> intactWriters = Set.of();
+
     /**
      * Whether the database may have been down since the last restore check, because a round has failed or this agent was
      * not the active one. Agent thread only.
@@ -246,7 +253,7 @@ final class ResourceAgent implements AutoCloseable {
                 new ScanPace(host, port.isEmbedded(), resource instanceof OnlyResource only && only.isOnlyResource());
         this.evidenceLookup = new EvidenceLookup(host, resource, foreignBranches);
         this.foreignReports = new ForeignBranchReports(coordinator, resource, foreignBranches);
-        this.holds = new RestoreHolds(coordinator, resource, foreignBranches);
+        this.holds = new RestoreHolds(coordinator, resource, foreignBranches, this::findIntactWriters);
         this.otherLedgerCheck = otherLedgers != null && OtherLedgerCheck.appliesTo(port)
                 ? new OtherLedgerCheck(port, resource.name(), otherLedgers)
                 : null;
@@ -442,6 +449,7 @@ final class ResourceAgent implements AutoCloseable {
             }
             int remaining = active && !tryIdleScan(step) ? runRecoveryRound(incident != 0) : 0;
             if (!active && !maybeSubstituteForActiveAgent(incident != 0)) {
+                repeatOwnStepIfLost();
                 finishNeglectedBranches(incident != 0);
             }
             handleOtherLedgers(incident != 0);
@@ -550,6 +558,7 @@ final class ResourceAgent implements AutoCloseable {
         restoreCheckPending |= resource.tellsServer() && resource.mayBeSetBack();
         if (primaryWatch.report()) {
             restoreCheckPending |= restoreCheckSupported;
+            mayHaveLostOwnStep = counterRow.hasRepeatableStep();
             if (!active && !substitutingForActiveAgent) {
                 resource.close();
             }
@@ -769,6 +778,8 @@ final class ResourceAgent implements AutoCloseable {
             noPurgeBeforeNanos = host.nanoTime() + PURGE_DELAY_AFTER_OUTAGE_NANOS;
         }
         mayHaveBeenDown = false;
+        mayHaveLostOwnStep = false;
+        intactWriters = found.refusalReason().isEmpty() ? counters.intactWriters() : Set.of();
         primaryWatch.onChecked(primary);
         identityMismatch = found.identityMismatch();
         restoreCheckPending = !identityMismatch.isEmpty();
@@ -776,6 +787,24 @@ final class ResourceAgent implements AutoCloseable {
             LOG.warn(found.suspensionReason());
         }
         return found;
+    }
+
+    /** A standby agent checks no server otherwise, and its application may be idle. */
+    private void repeatOwnStepIfLost()
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        if (mayHaveLostOwnStep) {
+            try {
+                restoreCheckPending = true;
+                runRestoreCheckIfNeeded();
+            } finally {
+                resource.close();
+            }
+        }
+    }
+
+    private Set<SessionId> findIntactWriters()
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        return !restoreCheckSupported || isRestoredOrReplaced() ? Set.of() : intactWriters;
     }
 
     private boolean isRestoredOrReplaced()

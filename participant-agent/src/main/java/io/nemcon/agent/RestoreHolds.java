@@ -3,6 +3,7 @@ package io.nemcon.agent;
 import io.nemcon.agent.BranchEvidence.Finding;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.Clearance;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
@@ -25,14 +26,27 @@ import java.util.Set;
  */
 final class RestoreHolds {
 
+    /** Checks the database for lost commits. */
+    interface LossCheck {
+        /** Returns the running processes whose commit counters are intact; empty if any commit is missing. */
+        Set<SessionId> findIntactWriters()
+                throws ResourceUnreachableException, GroupUnreachableException, InterruptedException;
+    }
+
     private final CoordinatorCalls coordinator;
     private final RecoverableResource resource;
     private final ForeignBranches evidenceSearches;
+    private final LossCheck lossCheck;
 
     /** The branches about which the other databases are being asked, with the evidence that was last reported. */
     private final Map<BranchId, String> examined = new HashMap<>();
 
-    RestoreHolds(CoordinatorCalls coordinator, RecoverableResource resource, ForeignBranches evidenceSearches) {
+    RestoreHolds(
+            CoordinatorCalls coordinator,
+            RecoverableResource resource,
+            ForeignBranches evidenceSearches,
+            LossCheck lossCheck) {
+        this.lossCheck = lossCheck;
         this.coordinator = coordinator;
         this.resource = resource;
         this.evidenceSearches = evidenceSearches;
@@ -46,6 +60,9 @@ final class RestoreHolds {
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         List<Listed> twoPhase = commits.stream().filter(one -> !one.onePhase()).toList();
         Map<Listed, Clearance> clearances = ask(twoPhase);
+        if (clearances.containsValue(Clearance.FINISHED_BEFORE)) {
+            releaseThoseOf(lossCheck.findIntactWriters(), clearances);
+        }
         if (confirmsRestore(clearances)) {
             clearances = ask(twoPhase);
         }
@@ -62,6 +79,17 @@ final class RestoreHolds {
             }
         }
         return held;
+    }
+
+    /**
+     * A standby may lack only the commit of a prepared branch, which can be repeated. That takes an owner that still runs,
+     * because nobody else knows its commits since its last step.
+     */
+    private static void releaseThoseOf(Set<SessionId> intactWriters, Map<Listed, Clearance> clearances) {
+        clearances.replaceAll((branch, clearance) -> clearance == Clearance.FINISHED_BEFORE
+                        && intactWriters.contains(idOf(branch).gtrid().session())
+                ? Clearance.COMMIT
+                : clearance);
     }
 
     /** Stops asking the other databases about all other branches. */

@@ -11,6 +11,9 @@ public interface CounterReader<X extends Exception> {
     @Nullable
     CounterRows readCounters() throws X;
 
+    /** Makes the step again, if the server has all that it stands for. */
+    void repeat(RepeatableStep step) throws X;
+
     /** Whether a database with this identity can succeed the previous one only if it has the same stored id. */
     boolean needsStoredId(String previousIdentity, String identity) throws X;
 

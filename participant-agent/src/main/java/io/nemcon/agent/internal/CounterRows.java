@@ -33,6 +33,13 @@ public record CounterRows(String tableName, long database, long server, Map<Long
         return counter.table() == table() && counter.database() != database;
     }
 
+    /** Returns the value of the counter's row; 0 if there is none. */
+    public long stepsOf(Counter counter) {
+        return counter.table() == table() && counter.database() == database
+                ? steps.getOrDefault(counter.writer(), 0L)
+                : 0;
+    }
+
     /**
      * Describes how these rows show that the database has lost this step; empty if they do not.
      *
@@ -50,7 +57,7 @@ public record CounterRows(String tableName, long database, long server, Map<Long
                             + " several databases, a schema that was cleaned, or another database")
                     : Optional.empty();
         }
-        long found = steps.getOrDefault(counter.writer(), 0L);
+        long found = stepsOf(counter);
         return found >= counter.steps()
                 ? Optional.empty()
                 : Optional.of("the commit counter of session " + counter.session() + " had reached " + counter.steps()

@@ -6,6 +6,7 @@ import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
@@ -78,6 +79,14 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
                     + " administrator has to run GRANT SELECT ON " + counters.name() + " TO " + settings.userInWords());
         }
         return rows;
+    }
+
+    @Override
+    public void repeat(RepeatableStep step) throws ResourceUnreachableException {
+        runner.run(connection -> {
+            table(connection).repeat(connection, PrimaryServer.of(connection), step);
+            return step;
+        });
     }
 
     @Override

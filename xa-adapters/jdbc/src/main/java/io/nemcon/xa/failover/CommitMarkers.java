@@ -31,6 +31,17 @@ public interface CommitMarkers {
         return witness.isPresent();
     }
 
+    /** Whether the marker of a branch may be its decision row, which therefore has to stay until it is counted. */
+    default boolean canBeRemoved() {
+        return true;
+    }
+
+    /** Whether the server has certainly committed or prepared the branch. The connection is in auto-commit mode. */
+    default boolean proves(Connection connection, BranchId branch, Witness witness) throws SQLException {
+        Absence absence = absenceOf(connection, branch, witness);
+        return absence == null || absence == Absence.PREPARED;
+    }
+
     /** Looks up one key. Works inside a transaction, and may throw if the table is missing. */
     boolean contains(Connection connection, BranchId branch) throws SQLException;
 

@@ -3,6 +3,7 @@ package io.nemcon.xa.failover;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.Witness;
@@ -62,7 +63,11 @@ public final class CommitWatch {
             return null;
         }
         RecentCommits.Moment began = now(server);
-        return witness -> commits.record(branch, markers != null && markers.hasRow(witness) ? witness : null, began);
+        return witness -> {
+            CompletableFuture<Void> released =
+                    commits.record(branch, markers != null && markers.hasRow(witness) ? witness : null, began);
+            return markers != null && markers.canBeRemoved() ? released : CompletableFuture.completedFuture(null);
+        };
     }
 
     private RecentCommits.Moment now(String on) {
@@ -236,6 +241,11 @@ public final class CommitWatch {
         @Override
         public @Nullable CounterRows readCounters() throws SQLException {
             return mayLag ? null : read(pooled, found, null);
+        }
+
+        @Override
+        public void repeat(RepeatableStep step) throws SQLException {
+            table.repeat(pooled, found, step);
         }
 
         @Override

@@ -133,7 +133,10 @@ public final class CounterSteps implements CountedDatabase {
         unnoticedRestore.withdraw();
         watch.onStep(step.counter());
         watch.commits.markCounted(uncounted.through());
-        return step;
+        CommitMarkers markers = watch.markers;
+        return markers != null && uncounted.complete() && !uncounted.withRows().isEmpty()
+                ? new Step(step.counter(), step.durable(), other -> uncounted.isIn(other, markers))
+                : step;
     }
 
     private boolean hasMarkers(Connection connection, RecentCommits.Snapshot uncounted) throws SQLException {

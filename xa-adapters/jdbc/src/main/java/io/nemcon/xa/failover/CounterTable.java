@@ -1,8 +1,10 @@
 package io.nemcon.xa.failover;
 
+import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.CounterWriter;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
@@ -22,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The table of commit counters, in SQL that every database understands. Subclasses add what one kind of database needs.
@@ -37,6 +41,8 @@ public class CounterTable {
         /** @param connection a new one, whose schema is still the default */
         CounterTable counterTable(Connection connection, AdapterSettings settings) throws SQLException;
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(CounterTable.class);
 
     protected static final String NAME = "nemcon_counter";
 
@@ -324,7 +330,31 @@ public class CounterTable {
             written.add(new Counter(
                     wanted.session(), rows.table(), rows.database(), rows.server(), wanted.writer(), wanted.steps()));
         });
-        return written.isEmpty() ? null : new CounterWriter.Step(written.get(0), force(connection));
+        return written.isEmpty() ? null : new CounterWriter.Step(written.get(0), force(connection), null);
+    }
+
+    /**
+     * See {@link CounterReader#repeat}. If the server refuses, the step stays missing, which the caller reports.
+     *
+     * @param connection without a transaction
+     */
+    final void repeat(Connection connection, String server, RepeatableStep lost) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(true);
+        try {
+            if (lost.proof().holds(connection)) {
+                step(connection, server, lost.counter(), false, lost::isNextIn);
+            }
+        } catch (SQLException e) {
+            if (isNoAnswer(connection, e)) {
+                throw e;
+            }
+            LOG.warn(
+                    "a step in {} that the server has lost could not be repeated: {}",
+                    name,
+                    JdbcPasswords.masked(e.toString()));
+        }
+        connection.setAutoCommit(autoCommit);
     }
 
     private void insert(Connection connection, long writer, long steps) throws SQLException {

@@ -50,12 +50,33 @@ final class RecentCommits {
         }
     }
 
-    /** @param through the number of the newest commit, whether it has left a row or not */
-    record Snapshot(long through, List<Commit> withRows) {}
+    /**
+     * @param through the number of the newest commit, whether it has left a row or not
+     * @param complete whether a database that has these rows has all uncounted commits
+     */
+    record Snapshot(long through, List<Commit> withRows, boolean complete) {
+
+        /** Whether the database has committed or prepared each of the branches. */
+        boolean isIn(Connection connection, CommitMarkers markers) throws SQLException {
+            for (Commit commit : withRows) {
+                if (!markers.proves(connection, commit.branch, commit.witness)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
 
     private final Deque<Commit> commits = new ArrayDeque<>();
     private volatile long recorded;
     private long counted;
+
+    /** The newest commit that has no row to look for. */
+    private long newestWithoutRow;
+
+    /** The newest commit that a step or a later commit stands for. */
+    private long newestDropped;
+
     private Runnable listener = () -> {};
 
     synchronized void onFirstUncounted(Runnable first) {
@@ -77,6 +98,7 @@ final class RecentCommits {
             listener.run();
         }
         if (ofRow == null) {
+            newestWithoutRow = recorded;
             return CompletableFuture.completedFuture(null);
         }
         dropThrough(began.commits());
@@ -86,7 +108,7 @@ final class RecentCommits {
     }
 
     synchronized Snapshot snapshot() {
-        return new Snapshot(recorded, List.copyOf(commits));
+        return new Snapshot(recorded, List.copyOf(commits), newestWithoutRow <= newestDropped);
     }
 
     synchronized void markCounted(long through) {
@@ -95,6 +117,7 @@ final class RecentCommits {
     }
 
     private void dropThrough(long number) {
+        newestDropped = Math.max(newestDropped, number);
         while (!commits.isEmpty() && commits.element().number <= number) {
             commits.remove().dropped.complete(null);
         }
@@ -108,11 +131,13 @@ final class RecentCommits {
                 continue;
             }
             if (showsLoss(absence, commit.began, now)) {
-                return Optional.of("the row that branch " + commit.branch + " has committed together with its work is"
-                        + " missing: the server has lost that branch, and possibly earlier ones");
+                return Optional.of(
+                        "the marker that branch " + commit.branch + " has committed together with its work is"
+                                + " missing: the server has lost that branch, and possibly earlier ones");
             }
             synchronized (this) {
                 commits.remove(commit);
+                newestWithoutRow = recorded; // It has stood for earlier ones too.
                 commit.dropped.complete(null);
             }
         }

@@ -114,6 +114,19 @@ final class NewestCommit {
                         + ": that branch is missing, as is everything committed between the two positions";
     }
 
+    /**
+     * Whether the server has taken over directly from that of the newest commit, with its log up to that branch. It then
+     * knows the transaction ids of this process's commits, and so has not used them again.
+     */
+    boolean wasReachedBy(PostgresIdentity.Answers server) throws SQLException {
+        Place known = newest.get();
+        if (known == null || PostgresTimelines.askTimeline(server) != known.timeline + 1) {
+            return false;
+        }
+        String replayed = replayedBy(server);
+        return replayed != null && parse(replayed) >= known.position;
+    }
+
     /** Returns null if the server has replayed nothing since its start, or this role may not ask. */
     private static @Nullable String replayedBy(PostgresIdentity.Answers server) throws SQLException {
         return "t".equals(server.to("select " + ALLOWED))

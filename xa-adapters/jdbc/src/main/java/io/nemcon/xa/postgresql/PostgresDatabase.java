@@ -12,6 +12,7 @@ import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.internal.RepeatedChecks;
@@ -42,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A PostgreSQL database whose branches are prepared, or decide their transactions. Thread-safe. */
-final class PostgresDatabase implements AdaptedDatabase, ChangingServer, DatabaseLockWaits.Owner {
+final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitMarkers.Owner, DatabaseLockWaits.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresDatabase.class);
 
@@ -392,6 +393,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, Databas
                 timelinesTaken = true;
             }
         };
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return new TransactionIdMarkers(newestCommit);
     }
 
     @Override

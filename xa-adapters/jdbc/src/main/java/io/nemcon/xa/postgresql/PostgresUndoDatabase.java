@@ -8,6 +8,7 @@ import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.LastResourceDecision;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.socket.ChangingServer;
@@ -31,7 +32,8 @@ import java.util.Optional;
  * A PostgreSQL database in undo mode. It need not be able to prepare. Opening it does not check the installation;
  * {@link #damageOf} does. Thread-safe.
  */
-final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedDatabase, ChangingServer {
+final class PostgresUndoDatabase
+        implements DatabaseLockWaits.Owner, AdaptedDatabase, ChangingServer, CommitMarkers.Owner {
 
     /**
      * Property that makes the first branch of a transaction its decider, if databases may decide. That branch is not
@@ -207,6 +209,11 @@ final class PostgresUndoDatabase implements DatabaseLockWaits.Owner, AdaptedData
     public Position<SQLException> whereaboutsOf(Connection connection) {
         return new UndoPosition(
                 plain.whereaboutsOf(connection), question -> PostgresTimelines.ask(connection, question, 1)[0]);
+    }
+
+    @Override
+    public CommitMarkers commitMarkers() {
+        return plain.commitMarkers();
     }
 
     @Override

@@ -381,6 +381,45 @@ abstract class FailoverConformance {
         }
     }
 
+    /** In local mode the decision rows, which are the proof, may be removed on the new server before it is checked. */
+    @Test
+    void promotedReplicaThatLacksOnlyStepsOfTheCommitCountersNeedsNoOperator() throws Exception {
+        Set<Mode> modes = EnumSet.of(Mode.TWO_PHASE, Mode.UNDO);
+        createDatabases(modes);
+        try (ReplicatedShop shop = openShop(modes, proxyAddress())) {
+            for (Mode mode : modes) {
+                shop.transfer(mode, 1);
+            }
+            await().atMost(TIMEOUT).until(shop::areAllCounted);
+            try (Connection holder = DriverManager.getConnection(primary.url(""));
+                    Statement statement = holder.createStatement()) {
+                holder.setAutoCommit(false);
+                for (Mode mode : modes) {
+                    statement.execute(
+                            "select * from " + databaseOf(databasePrefix, mode) + ".nemcon_counter for update");
+                    shop.transfer(mode, 2);
+                }
+                awaitReplication(primary, replica);
+                replica.execute("stop replica");
+                primary.execute("stop replica");
+            }
+            await().atMost(TIMEOUT).until(() -> shop.haveAllCounted(2));
+
+            primary.execute("set global read_only = on");
+            promoteReplica();
+            primaryProxy.cutAll();
+
+            for (Mode mode : modes) {
+                await().atMost(TIMEOUT).ignoreExceptions().until(() -> portOf(shop.source(mode)) == primary.port());
+                shop.transfer(mode, 3);
+                assertThat(transferIdsOnPrimary(mode)).as("%s", mode).isEqualTo("1,2,3");
+            }
+            assertThat(shop.hasIncident(IncidentKind.RESOURCE_SET_BACK)).isFalse();
+        } finally {
+            skipDivergedCommits();
+        }
+    }
+
     /**
      * Starts a transfer in local mode, and returns when the fault has hit its last resource commit. The commit is the
      * network message after the one that inserts the decision row.

@@ -93,11 +93,15 @@ final class ReplicatedShop implements AutoCloseable {
 
     /** Whether the ledger knows a step of the commit counter in each database. */
     boolean areAllCounted() throws Exception {
+        return haveAllCounted(1);
+    }
+
+    boolean haveAllCounted(long steps) throws Exception {
         for (NemconDataSource source : sources.values()) {
             Answer known = nemcon.agentPort()
                     .query(new DeciderQuery.Counters(source.name()))
                     .get();
-            if (((Answer.PrimaryAnswer.Counters) known).all().isEmpty()) {
+            if (((Answer.PrimaryAnswer.Counters) known).all().stream().noneMatch(one -> one.steps() >= steps)) {
                 return false;
             }
         }
