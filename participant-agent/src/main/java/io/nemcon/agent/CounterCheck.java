@@ -146,6 +146,18 @@ final class CounterCheck<X extends Exception> {
         return new RestoreDetector(coordinator, port).findOpenRestoreIncident(resource) != 0;
     }
 
+    /**
+     * Returns {@link CounterRows#endedBelow} if this database has the stored id and all steps that the coordinator knows;
+     * otherwise 0.
+     */
+    long endedBelowIfIntact() throws X, GroupUnreachableException, InterruptedException {
+        List<Counter> known = reader == null ? List.of() : queryCounters();
+        CounterRows rows = reader == null || known.isEmpty() ? null : reader.readCounters();
+        return rows != null && known.stream().allMatch(one -> one.steps() != 0 && rows.stepsOf(one) >= one.steps())
+                ? rows.endedBelow()
+                : 0;
+    }
+
     /** Whether this database claims to be an upgrade of the previous one, but lacks the id that is stored in that. */
     boolean lacksStoredId(String previousIdentity, String identity)
             throws X, GroupUnreachableException, InterruptedException {

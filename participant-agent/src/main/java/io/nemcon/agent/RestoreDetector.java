@@ -108,6 +108,13 @@ final class RestoreDetector {
         boolean aboveHighWaterMark = number > standing.mark();
         Mismatch mismatch =
                 findIdentityMismatch(resource, position, primary, counters, aboveHighWaterMark, standing.mark() == 0);
+        boolean mayHaveMoved =
+                mismatch.reason().isEmpty() ? !aboveHighWaterMark && standing.mark() > 0 : mismatch.isUnrelated();
+        if (mayHaveMoved
+                && standing.incident() == 0
+                && acceptMove(resource, standing.mark(), position, primary, counters)) {
+            return checkResource(resource, position, primary, counters);
+        }
         if (!mismatch.reason().isEmpty()) {
             return mismatch.isUnrelated() && position.goesOnAsStranger(mismatch.reason())
                     ? Finding.OK
@@ -136,6 +143,40 @@ final class RestoreDetector {
             position.setBackIsKnown();
         }
         return new Finding("", describeSuspension(resource, incident));
+    }
+
+    /**
+     * Has the coordinator accept a complete dump or a logical replica, which numbers its transactions anew. Such a copy says
+     * that all transactions up to the coordinator's mark had ended before it was made. A physical copy that says so has
+     * higher numbers too, so no failover that has lost commits passes for a move.
+     *
+     * @return whether this or another process has had the mark reset
+     */
+    private <X extends Exception> boolean acceptMove(
+            ResourceName resource, long mark, Position<X> position, PrimaryCheck<X> primary, CounterCheck<X> counters)
+            throws X, GroupUnreachableException, InterruptedException {
+        long endedBelow = counters.endedBelowIfIntact();
+        String database = endedBelow > mark ? position.database() : "";
+        if (!database.isEmpty()
+                && position.lostCommits().isEmpty()
+                && primary.refusal().isEmpty()) {
+            try {
+                if (coordinator.request(new DeciderCommand.Moved(resource, database, endedBelow))
+                        instanceof Result.Done) {
+                    LOG.info("resource {}: its database has moved completely, and is now {}", resource, database);
+                    return true;
+                }
+            } catch (GroupUnreachableException failed) {
+                if (!CoordinatorCalls.isRefusal(failed)) {
+                    throw failed;
+                }
+                LOG.warn("resource {}: its database has moved, but {}", resource, failed.getMessage());
+            }
+        }
+        return coordinator
+                        .query(new Query.Standing(resource), Answer.Standing.class)
+                        .mark()
+                < mark;
     }
 
     /** Checks a database that has no transaction numbers, but shows whether it has a certain commit. */
@@ -311,9 +352,10 @@ final class RestoreDetector {
         String remedy = ledgerFolder.isEmpty()
                 ? "stop the processes that use " + resource + ", and remove it: nemcon resource remove " + resource
                         + " --reason \"...\""
-                : "stop this application and delete the folder of its ledger, " + ledgerFolder
-                        + ", once the application has no prepared branches left in its databases; a test with a"
-                        + " temporary server should use a new folder for each run";
+                : "start the application without this data source, and remove the resource with"
+                        + " nemcon.incidents().removeResource or /actuator/nemconincidents. Only if all databases of this"
+                        + " application were created anew, as in tests, stop it and delete the folder of its ledger, "
+                        + ledgerFolder;
         return "resource " + resource + ": this is " + database
                 + ", but the group knows another database by that name, "
                 + other.known() + " (registered by '" + other.by()

@@ -16,6 +16,17 @@ import java.util.UUID;
  */
 public record CounterRows(String tableName, long database, long server, Map<Long, Long> steps) {
 
+    /** The key of the row in which each step stores {@link #endedBelow}. */
+    public static final long ENDED_BELOW_KEY = -2;
+
+    /**
+     * Returns the number below which all transactions had ended at the newest step, on the server where that was made; 0 if it
+     * is unknown.
+     */
+    public long endedBelow() {
+        return steps.getOrDefault(ENDED_BELOW_KEY, 0L);
+    }
+
     /** Returns a checksum that is 0 only for the empty text. */
     public static long checksum(String text) {
         return text.isEmpty()

@@ -61,6 +61,7 @@ final class DeciderRunner {
             case DeciderCommand.DecidesNoMore noMore -> decidesNoMore(noMore);
             case DeciderCommand.Admitted admitted -> admitted(admitted);
             case DeciderCommand.Reached reached -> reached(reached);
+            case DeciderCommand.Moved moved -> alive == null ? new Result.SessionEnded(sender) : moved(alive, moved);
             case DeciderCommand.Unreported unreported -> unreported(unreported);
             case DeciderCommand.Settle settle -> settle(settle);
             case DeciderCommand.ServerFound found ->
@@ -127,6 +128,25 @@ final class DeciderRunner {
                         || command.position() > resource.reached.position())) {
             resource.reached = new Answer.LogPosition(command.timeline(), command.position());
         }
+        return new Result.Done();
+    }
+
+    /** A copy has no prepared branches, and only a scan after a crash shows that the former database had none. */
+    private Result moved(Session reporter, DeciderCommand.Moved command) {
+        Resources.Resource resource = ledger.resources.find(command.resource());
+        if (resource == null
+                || resource.mark >= command.endedBelow()
+                || resource.scannedThrough < ledger.sessions.lastCrashIndex()
+                || !ledger.transactions.in(resource.name).isEmpty()
+                || ledger.settlements.waitingFor(resource.name) > 0
+                || ledger.incidents.setBack(resource.name) != null) {
+            return new Result.NotApplicable();
+        }
+        resource.database = command.database();
+        resource.databaseBy = reporter.name;
+        resource.mark = 0;
+        resource.reached = Resources.NOWHERE;
+        ledger.sessions.all().forEach(session -> session.runs.forget(resource.name));
         return new Result.Done();
     }
 

@@ -156,6 +156,7 @@ public final class CommandCodec {
                     DeciderCodec.ADMITTED,
                     DeciderCodec.UNREPORTED,
                     DeciderCodec.REACHED,
+                    DeciderCodec.MOVED,
                     DeciderCodec.SETTLE,
                     DeciderCodec.SETTLE_WITH_TAGS,
                     DeciderCodec.SETTLED,

@@ -29,6 +29,7 @@ final class DeciderCodec {
     static final int USED_DATABASES = 71;
     static final int SERVER_FOUND = 72;
     static final int COUNTED = 73;
+    static final int MOVED = 74;
 
     /** Tags of queries. */
     static final int TO_SETTLE = 14;
@@ -50,6 +51,7 @@ final class DeciderCodec {
             case DeciderCommand.Admitted _ -> ADMITTED;
             case DeciderCommand.Unreported _ -> UNREPORTED;
             case DeciderCommand.Reached _ -> REACHED;
+            case DeciderCommand.Moved _ -> MOVED;
             case DeciderCommand.UsedDatabases _ -> USED_DATABASES;
             case DeciderCommand.ServerFound _ -> SERVER_FOUND;
             case DeciderCommand.Counted _ -> COUNTED;
@@ -77,6 +79,10 @@ final class DeciderCodec {
                 out.writeString(reached.resource().value())
                         .writeLong(reached.timeline())
                         .writeLong(reached.position());
+            case DeciderCommand.Moved moved ->
+                out.writeString(moved.resource().value())
+                        .writeString(moved.database())
+                        .writeLong(moved.endedBelow());
             case DeciderCommand.Unreported unreported -> {
                 out.writeString(unreported.decider().value())
                         .writeVar(unreported.owner().index());
@@ -124,6 +130,7 @@ final class DeciderCodec {
             case ADMITTED ->
                 new DeciderCommand.Admitted(new ResourceName(in.readString()), in.readLong(), in.readLong());
             case REACHED -> new DeciderCommand.Reached(new ResourceName(in.readString()), in.readLong(), in.readLong());
+            case MOVED -> new DeciderCommand.Moved(new ResourceName(in.readString()), in.readString(), in.readLong());
             case UNREPORTED ->
                 new DeciderCommand.Unreported(
                         new ResourceName(in.readString()),

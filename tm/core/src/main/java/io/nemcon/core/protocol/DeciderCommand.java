@@ -65,6 +65,23 @@ public sealed interface DeciderCommand extends SessionCommand {
     record Reached(ResourceName resource, long timeline, long position) implements DeciderCommand {}
 
     /**
+     * Reports that a complete logical copy has replaced the resource's database, so that its transaction numbers count
+     * anew. Answered with {@link Result.NotApplicable} if anything may have stayed behind in the former one.
+     *
+     * @param database the copy's identity
+     * @param endedBelow the copy has all transactions of the former database that had a lower number
+     */
+    record Moved(ResourceName resource, String database, long endedBelow) implements DeciderCommand {
+
+        public Moved {
+            if (database.isEmpty() || database.length() > Recognize.DATABASE_LENGTH_MAX) {
+                throw new IllegalArgumentException("the identity of a database has " + database.length()
+                        + " characters, but must have 1 to " + Recognize.DATABASE_LENGTH_MAX);
+            }
+        }
+    }
+
+    /**
      * Reports how far the commits reach that a database has decided for a session, and that the group does not know.
      * The transactions themselves are left to their owner, which may be alive. Sent by the agent of the deciding
      * database when {@link DeciderQuery.ReportsOwed} names the session.

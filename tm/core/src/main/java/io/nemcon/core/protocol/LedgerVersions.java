@@ -44,7 +44,8 @@ import java.util.stream.Collectors;
  *     alive; commit counters ({@link DeciderCommand.Counted}); joins need a key ({@code JoinSecret}), and are
  *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService}); the minimum time of a
  *     lock outlasts its session ({@link LockCommand.Reserve})
- * 15  fencing tokens are above the time at which the newest session was opened, in microseconds
+ * 15  fencing tokens are above the time at which the newest session was opened, in microseconds; a logical copy
+ *     may replace a database ({@link DeciderCommand.Moved})
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -143,6 +144,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version fencing tokens follow the time, so that they also rise from one ledger to the next. */
     public static final int WITH_TOKENS_FROM_TIME = 15;
 
+    /** Since this version a complete logical copy may replace a database without an operator. */
+    public static final int WITH_MOVES = 15;
+
     /**
      * The version of the oldest release that this one works with. A node that knows less is refused, so a group can
      * use this version without having heard from every member. Clients and agents need it.
@@ -181,6 +185,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (request.body() instanceof SessionCommand.DescribeService
                 || (request.body() instanceof SessionCommand.Join join && join.key() != SessionCommand.Join.NO_KEY)) {
             return WITH_JOIN_KEYS;
+        }
+        if (request.body() instanceof DeciderCommand.Moved) {
+            return WITH_MOVES;
         }
         if (request.body() instanceof DeciderCommand.ServerFound) {
             return WITH_PRIMARIES;

@@ -7,6 +7,7 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.Command;
+import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderCommand.Counted;
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.EndReason;
@@ -42,6 +43,22 @@ class CommitCountersTest {
         billing = open("billing");
         request(shop, new SessionCommand.RegisterAgent(ORDERS, SessionCommand.RegisterAgent.HOLDS_BRANCHES));
         assertThat(begin(step(shop, 1, 1))).isTrue();
+    }
+
+    @Test
+    void aMoveIsAcceptedOnlyAfterTheFormerDatabaseWasScannedForWhatACrashHasLeft() {
+        apply(new Command.RaiseVersion(LedgerVersions.WITH_MOVES));
+        request(shop, new SessionCommand.Recognize(ORDERS, "blue", ""));
+        apply(new Command.EndSession(billing, EndReason.EXPIRED, 1));
+        DeciderCommand.Moved move = new DeciderCommand.Moved(ORDERS, "green", 1);
+        assertThat(request(shop, move)).isInstanceOf(Result.NotApplicable.class);
+
+        request(shop, new SessionCommand.Scanned(ORDERS, ledger.index));
+
+        assertThat(request(shop, move)).isInstanceOf(Result.Done.class);
+        assertThat(request(shop, new SessionCommand.Recognize(ORDERS, "blue", "")))
+                .isEqualTo(new Result.OtherDatabase("green", "shop"));
+        assertThat(counters().all()).containsExactly(step(shop, 1, 1));
     }
 
     @Test

@@ -108,7 +108,8 @@ final class RandomMessages {
     }
 
     private DeciderCommand deciderCommand() {
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(12)) {
+            case 11 -> new DeciderCommand.Moved(resource(), "d" + text(199), number());
             case 10 -> new DeciderCommand.Counted(resource(), counter(), random.nextBoolean(), list(4, this::number));
             case 9 ->
                 new DeciderCommand.ServerFound(

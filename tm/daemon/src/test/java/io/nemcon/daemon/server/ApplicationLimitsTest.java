@@ -193,6 +193,7 @@ class ApplicationLimitsTest {
                 new DeciderCommand.DecidesIn(List.of(ORDERS)),
                 new DeciderCommand.Admitted(ORDERS, 1, 1),
                 new DeciderCommand.Reached(ORDERS, 1, 1),
+                new DeciderCommand.Moved(ORDERS, "a copy", 1),
                 new DeciderCommand.Counted(ORDERS, new Counter(new SessionId(1), 1, 1, 1, 1, 1), true, List.of()),
                 new DeciderCommand.ServerFound(ORDERS, "a server", 0, DeciderCommand.ServerFound.Kind.CLAIM),
                 new DeciderCommand.Unreported(ORDERS, shop.session, List.of()),

@@ -27,6 +27,7 @@ record LastResourceRules(Permissions may, LedgerFacts facts) {
             case DeciderCommand.ServerFound found -> requireResource(found.resource(), command);
             case DeciderCommand.Counted counted -> requireResource(counted.resource(), command);
             case DeciderCommand.Reached reached -> requireResource(reached.resource(), command);
+            case DeciderCommand.Moved moved -> requireResource(moved.resource(), command);
             case DeciderCommand.KeepsLocks keeps -> requireResources(keeps.resources(), command);
             case DeciderCommand.LookedThrough looked -> requireResource(looked.resource(), command);
             case DeciderCommand.UsedDatabases used -> usedDatabases(used);

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.xa.failover.CounterTable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -7,7 +8,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
-/** The table of commit counters in PostgreSQL, beside that of the decisions. Immutable. */
+/** The table of commit counters in PostgreSQL, beside that of the decisions. Thread-safe. */
 final class PostgresCounterTable extends CounterTable {
 
     private static final String SCHEMA = "nemcon_tx";
@@ -25,6 +26,15 @@ final class PostgresCounterTable extends CounterTable {
     private static final String MAY_WRITE = "select has_schema_privilege(n.oid, 'usage') and (select"
             + " bool_and(has_table_privilege(c.oid, one)) from unnest('{select,insert,update,delete}'::text[]) one)"
             + CATALOG;
+
+    private static final String STORE_ENDED_BELOW =
+            "SAVEPOINT nemcon_step;insert into " + SCHEMA + "." + NAME + " values ("
+                    + CounterRows.ENDED_BELOW_KEY
+                    + ", pg_catalog.pg_snapshot_xmin(pg_catalog.pg_current_snapshot())::text::bigint)"
+                    + " on conflict (writer) do update set steps = excluded.steps;";
+
+    /** Becomes false on a server that does not tell this user its snapshots. */
+    private volatile boolean storesEndedBelow = true;
 
     PostgresCounterTable() {
         super(SCHEMA + "." + NAME);
@@ -89,12 +99,26 @@ final class PostgresCounterTable extends CounterTable {
         return "only transaction ids show lost commits, which misses a restored dump and ids that were used again";
     }
 
-    /** Has the commit wait for the disk and the synchronous standby. Any warning counts as a cancelled wait. */
+    /** Stores {@link CounterRows#endedBelow}. */
     @Override
     protected void endStep(Connection connection) throws SQLException {
+        boolean stores = storesEndedBelow;
+        try {
+            commitAfter(stores ? STORE_ENDED_BELOW : "", connection);
+        } catch (SQLException e) {
+            if (!stores || !PostgresErrors.isUnavailable(e)) {
+                throw e;
+            }
+            storesEndedBelow = false;
+            commitAfter("ROLLBACK TO SAVEPOINT nemcon_step;", connection);
+        }
+    }
+
+    /** Has the commit wait for the disk and the synchronous standby. Any warning counts as a cancelled wait. */
+    private static void commitAfter(String statements, Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(SynchronousCommit.WAIT_SECONDS);
-            statement.execute("select " + SynchronousCommit.FORCED + ";COMMIT");
+            statement.execute(statements + "select " + SynchronousCommit.FORCED + ";COMMIT");
             if (statement.getWarnings() != null) {
                 throw new SQLException(
                         "the synchronous standby has not confirmed the step of the commit counter",

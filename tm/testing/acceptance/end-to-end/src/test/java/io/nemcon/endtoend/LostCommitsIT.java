@@ -70,7 +70,7 @@ class LostCommitsIT extends EndToEnd {
         transferAndStop(mode);
         transferAndStop(mode);
         String table = kind == DatabaseKind.POSTGRESQL ? "nemcon_tx.nemcon_counter" : "nemcon_counter";
-        assertThat(PlainSql.number(orders.admin(), "select count(*) from " + table))
+        assertThat(PlainSql.number(orders.admin(), "select count(*) from " + table + " where writer >= 0"))
                 .as("the id, and the row of the last application")
                 .isEqualTo(2);
 

@@ -373,6 +373,11 @@ public final class CrashPoints {
                     3,
                     COORDINATOR_DOWN),
             before(
+                    CrashPoint.AGENT_BEFORE_STANDING_ASKED,
+                    AGENT_PACKAGE + "RestoreDetector.acceptMove",
+                    5,
+                    COORDINATOR_DOWN),
+            before(
                     CrashPoint.AGENT_BEFORE_SET_BACK_REPORTED,
                     AGENT_PACKAGE + "RestoreDetector.openRestoreIncident",
                     2,
