@@ -45,7 +45,10 @@ public final class XaRecoverableResource implements RecoverableResource {
         void close() throws SQLException;
     }
 
-    /** Opens connections for the agent: one at a time, and a new one after a failure. */
+    /**
+     * Opens connections for the agent, which keeps one and replaces it after a failure. Another thread briefly opens a
+     * second one to repeat a failed rollback.
+     */
     public interface XaSessions {
         XaSession open() throws SQLException;
     }
@@ -191,6 +194,23 @@ public final class XaRecoverableResource implements RecoverableResource {
         return completeBranch("rollback", branch, XAResource::rollback);
     }
 
+    /**
+     * For Nemcon's adapters. Rolls back a branch that need not be prepared, on a connection of its own, so any thread may
+     * call it. Returns why that failed; empty if the resource no longer has the branch.
+     */
+    public String rollBackOnNewSession(Xid xid) {
+        try (XaSession own = sessionFactory.open()) {
+            own.resource().rollback(xid);
+            return "";
+        } catch (XAException failed) {
+            boolean gone = failed.errorCode == XAException.XAER_NOTA
+                    || (failed.errorCode >= XAException.XA_RBBASE && failed.errorCode <= XAException.XA_RBEND);
+            return gone ? "" : describe(failed);
+        } catch (SQLException | RuntimeException failed) {
+            return failed.toString();
+        }
+    }
+
     private interface CompletionCall {
         void call(XAResource resource, Xid xid) throws XAException;
     }
@@ -230,6 +250,10 @@ public final class XaRecoverableResource implements RecoverableResource {
         if (failed.errorCode == XAException.XAER_RMFAIL) {
             throw closeAndWrapFailure(call + " of " + branch.text(), failed);
         }
+        return describe(failed);
+    }
+
+    private static String describe(XAException failed) {
         return "XA error code " + failed.errorCode + (failed.getMessage() == null ? "" : ", " + failed.getMessage());
     }
 

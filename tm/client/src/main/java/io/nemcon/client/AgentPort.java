@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +126,14 @@ public interface AgentPort {
 
     /** Tells the client whether this process recovers a resource, before the group has registered that. */
     default void recovers(ResourceName resource, boolean recovers) {}
+
+    /**
+     * Tells the client how to repeat a rollback that has failed on the branch's own XAResource, for as long as this
+     * process {@linkplain #recovers recovers} the resource.
+     *
+     * @param rollback rolls a branch back on a new connection, and returns why that failed; empty if it is gone
+     */
+    default void repeatRollbacksWith(ResourceName resource, Function<Xid, String> rollback) {}
 
     /** Sets what runs on the application's thread before it asks for a lock or stands in an election. It may throw. */
     default void beforeEachLock(Runnable check) {}

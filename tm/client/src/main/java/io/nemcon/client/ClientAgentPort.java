@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -170,6 +171,11 @@ final class ClientAgentPort implements AgentPort {
     @Override
     public void recovers(ResourceName resource, boolean recovers) {
         sessions.recovers(resource, recovers);
+    }
+
+    @Override
+    public void repeatRollbacksWith(ResourceName resource, Function<Xid, String> rollback) {
+        sessions.repeatedRollbacks().register(resource, rollback);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.nemcon.jms;
 
 import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.text.Durations;
@@ -161,7 +162,9 @@ public final class NemconConnectionFactoryBuilder {
         if (clientId == null) { // before the agent connects, which makes some factories read-only
             clientId = VendorFactory.takeClientId(factory);
         }
-        agent.register(BrokerRecovery.of(name.toString(), factory, user, password));
+        XaRecoverableResource recovery = BrokerRecovery.of(name.toString(), factory, user, password);
+        agent.register(recovery);
+        nemcon.agentPort().repeatRollbacksWith(name, recovery::rollBackOnNewSession);
         given = true;
         pool.setBroker(factory, ordinary, clientId);
         return new NemconConnectionFactory(name, pool, agent, user, password);

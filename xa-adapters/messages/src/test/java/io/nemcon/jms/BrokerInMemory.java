@@ -22,6 +22,10 @@ final class BrokerInMemory implements AutoCloseable {
         server.start();
     }
 
+    String url() {
+        return url;
+    }
+
     ActiveMQXAConnectionFactory factory() {
         return new ActiveMQXAConnectionFactory(url);
     }

@@ -179,8 +179,8 @@ public class NemconTransaction implements Transaction {
     private XaResourceEnlister xaEnlister() {
         synchronized (transaction) {
             if (xaEnlister == null) {
-                xaEnlister = new XaResourceEnlister(
-                        transaction.environment().host(), transaction.branches(), missingAgentWarning);
+                xaEnlister =
+                        new XaResourceEnlister(transaction.environment(), transaction.branches(), missingAgentWarning);
             }
             return xaEnlister;
         }

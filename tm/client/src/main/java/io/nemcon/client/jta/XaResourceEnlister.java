@@ -6,12 +6,12 @@ import io.nemcon.client.branch.NamedXaResource;
 import io.nemcon.client.branch.OnePhaseOnly;
 import io.nemcon.client.transaction.BranchList;
 import io.nemcon.client.transaction.Enlistment;
+import io.nemcon.client.transaction.Environment;
 import io.nemcon.client.transaction.RollbackCause;
 import io.nemcon.client.xa.XaBranch;
 import io.nemcon.client.xa.XaCodes;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Reason;
-import io.nemcon.node.host.Host;
 import io.nemcon.node.host.HostLock;
 import jakarta.transaction.SystemException;
 import java.lang.reflect.Proxy;
@@ -65,18 +65,18 @@ final class XaResourceEnlister {
      */
     record DelistResult(boolean delisted, @Nullable RollbackCause cause) {}
 
-    private final Host host;
+    private final Environment environment;
     private final BranchList branches;
     private final MissingRecoveryAgentWarning missingAgentWarning;
 
     /** Held during enlistment, so that two threads do not start two branches for one XAResource. */
     private final HostLock enlistLock;
 
-    XaResourceEnlister(Host host, BranchList branches, MissingRecoveryAgentWarning missingAgentWarning) {
-        this.host = host;
+    XaResourceEnlister(Environment environment, BranchList branches, MissingRecoveryAgentWarning missingAgentWarning) {
+        this.environment = environment;
         this.missingAgentWarning = missingAgentWarning;
         this.branches = branches;
-        this.enlistLock = new HostLock(host);
+        this.enlistLock = new HostLock(environment.host());
     }
 
     /**
@@ -120,7 +120,13 @@ final class XaResourceEnlister {
                     resource instanceof NamedXaResource named && named.isBroker(),
                     (id, branchContext) -> {
                         try {
-                            return XaBranch.start(host, resource, id, branchContext, name);
+                            return XaBranch.start(
+                                    environment.host(),
+                                    environment.sessions().repeatedRollbacks(),
+                                    resource,
+                                    id,
+                                    branchContext,
+                                    name);
                         } catch (XAException failed) {
                             thrown[0] = failed;
                             throw new SQLException(failed);

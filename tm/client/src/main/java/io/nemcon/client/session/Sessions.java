@@ -62,6 +62,7 @@ public final class Sessions implements AutoCloseable {
     private final Succession succession;
     private final LockClaims claims = new LockClaims(this);
     private final NeededTimer lookingAtClaims;
+    private final RepeatedRollbacks repeatedRollbacks;
 
     private final Set<ResourceName> agentOf = ConcurrentHashMap.newKeySet();
 
@@ -83,6 +84,7 @@ public final class Sessions implements AutoCloseable {
         this.config = config;
         this.timer = host.timer("nemcon-session-" + config.name());
         this.positions = new LogPositions(this);
+        this.repeatedRollbacks = new RepeatedRollbacks(host);
         this.reports = new CompletionReportBatcher<>(
                 this,
                 CompletionReportBatcher.Pace.SOON,
@@ -237,7 +239,12 @@ public final class Sessions implements AutoCloseable {
             recovered.add(resource);
         } else {
             recovered.remove(resource);
+            repeatedRollbacks.unregister(resource);
         }
+    }
+
+    public RepeatedRollbacks repeatedRollbacks() {
+        return repeatedRollbacks;
     }
 
     /** Whether this process has an agent of this resource, which may still have to register. */
@@ -419,6 +426,7 @@ public final class Sessions implements AutoCloseable {
         closing = true;
         channelClosed = true;
         timer.close();
+        repeatedRollbacks.close();
         for (DecideUntilKnown decide : List.copyOf(waiting)) {
             decide.fail(null);
         }

@@ -8,6 +8,7 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.OnePhaseOnly;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.internal.ReportsItsWork;
+import io.nemcon.client.session.RepeatedRollbacks;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * marker, so if a branch is not listed after a failed commit, only the resource's responses show what happened. If the
  * resource said that it did not commit, the branch is <em>lost</em>. Without a clear response the branch is <em>in
  * doubt</em>: probably committed, but without proof. Neither is reported as finished; a recovery agent or an operator
- * resolves it. After a rollback, a branch that is not listed is rolled back.
+ * resolves it. After a rollback, a branch that is not listed is rolled back. It may still exist unprepared, so a failed
+ * rollback of a branch that has not voted YES is {@linkplain RepeatedRollbacks repeated} on a new connection.
  *
  * <p>This class does not call xa_forget for a prepared branch with a heuristic outcome. Until the coordinator has the
  * report, only the resource's record distinguishes it from a lost branch; the recovery agent calls xa_forget
@@ -53,6 +55,7 @@ public final class XaBranch implements Branch {
     private static final List<String> DRIVERS_WITH_UNSAFE_ONE_PHASE = List.of("org.mariadb.", "com.mysql.");
 
     private final Host host;
+    private final RepeatedRollbacks repeatedRollbacks;
     private final XAResource resource;
     private final NemconXid xid;
     private final ResourceName name;
@@ -61,11 +64,21 @@ public final class XaBranch implements Branch {
 
     private long prepareStartNanos;
 
+    /** Whether a recovery agent will find the branch, because it has voted YES, or its rollback is being repeated. */
+    private boolean knownToRecovery;
+
     /** The failure of xa_end, after which the branch can only roll back; null if there was none. */
     private @Nullable XAException xaEndFailure;
 
-    private XaBranch(Host host, XAResource resource, NemconXid xid, ResourceName name, XaAssociations associations) {
+    private XaBranch(
+            Host host,
+            RepeatedRollbacks repeatedRollbacks,
+            XAResource resource,
+            NemconXid xid,
+            ResourceName name,
+            XaAssociations associations) {
         this.host = host;
+        this.repeatedRollbacks = repeatedRollbacks;
         this.resource = resource;
         this.xid = xid;
         this.name = name;
@@ -78,10 +91,16 @@ public final class XaBranch implements Branch {
     }
 
     /** Starts the branch (xa_start). Its xid is never reused, even if this fails. */
-    public static XaBranch start(Host host, XAResource resource, BranchId id, BranchContext context, ResourceName name)
+    public static XaBranch start(
+            Host host,
+            RepeatedRollbacks repeatedRollbacks,
+            XAResource resource,
+            BranchId id,
+            BranchContext context,
+            ResourceName name)
             throws XAException {
         NemconXid xid = new NemconXid(id);
-        return new XaBranch(host, resource, xid, name, XaAssociations.start(resource, xid, context));
+        return new XaBranch(host, repeatedRollbacks, resource, xid, name, XaAssociations.start(resource, xid, context));
     }
 
     /** Whether the XAResource has been enlisted in this branch. May be called by any thread. */
@@ -156,6 +175,7 @@ public final class XaBranch implements Branch {
         }
         try {
             int vote = callPrepare();
+            knownToRecovery = vote == XAResource.XA_OK;
             return switch (vote) {
                 case XAResource.XA_OK -> PrepareAnswer.yes(Witness.NONE);
                 case XAResource.XA_RDONLY -> PrepareAnswer.READ_ONLY;
@@ -207,6 +227,10 @@ public final class XaBranch implements Branch {
                 BranchEnd heuristic = heuristicOutcomeOf(failed, Ended.ROLLED_BACK, message);
                 if (heuristic != null) {
                     return heuristic;
+                }
+                if (!knownToRecovery && !XaCodes.isGoneAfterRollback(failed)) {
+                    knownToRecovery = true;
+                    repeatedRollbacks.add(name, xid, message);
                 }
             }
             XaRecoverResult scan = XaRecoverResult.lookUp(resource, xid);

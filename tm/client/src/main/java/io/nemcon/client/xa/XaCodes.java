@@ -24,6 +24,11 @@ public final class XaCodes {
         return failed.errorCode >= XAException.XA_RBBASE && failed.errorCode <= XAException.XA_RBEND;
     }
 
+    /** Whether the resource has answered a rollback by saying that it has rolled back, or has no such branch. */
+    static boolean isGoneAfterRollback(XAException failed) {
+        return isRollback(failed) || failed.errorCode == XAException.XAER_NOTA;
+    }
+
     /**
      * Whether a one-phase commit certainly did not happen. The resource said so by XA_RB*, or the database by a
      * SQLSTATE of integrity violation (23) or transaction rollback (40), except 40003, which means that the result is

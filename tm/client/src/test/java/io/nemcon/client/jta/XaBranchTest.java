@@ -3,7 +3,9 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.branch.NamedXa;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.HeuristicMixedException;
@@ -12,6 +14,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.awaitility.Awaitility;
@@ -241,6 +244,32 @@ class XaBranchTest {
         fixture.manager.rollback();
 
         assertThat(orders.calls).containsExactly("start", "end fail", "rollback", "rollback", "recover");
+    }
+
+    @Test
+    void failedRollbackIsRepeatedOnNewConnectionOnlyIfBranchHasNotVotedYes() throws Exception {
+        List<Gtrid> repeated = new CopyOnWriteArrayList<>();
+        fixture.sessions.repeatedRollbacks().register(new ResourceName("orders"), xid -> {
+            repeated.add(Gtrid.fromBytes(xid.getGlobalTransactionId()));
+            return "";
+        });
+        beginAndEnlist(ordersThatCannotRollBack(), stock.failNext("prepare", XAException.XA_RBINTEGRITY));
+        assertThatThrownBy(fixture.manager::commit).isInstanceOf(RollbackException.class);
+
+        beginAndEnlist(ordersThatCannotRollBack());
+        Gtrid neverPrepared = fixture.gtrid();
+        fixture.manager.rollback();
+
+        Awaitility.await().until(() -> repeated.contains(neverPrepared));
+        assertThat(repeated).containsExactly(neverPrepared);
+    }
+
+    private static XAResource ordersThatCannotRollBack() {
+        FakeXa broken = new FakeXa();
+        for (int call = 0; call < 10; call++) {
+            broken.failNext("rollback", XAException.XAER_RMFAIL);
+        }
+        return new NamedXa("orders", broken);
     }
 
     @Test
