@@ -120,6 +120,9 @@ public final class ParticipantAgent implements AutoCloseable {
         }
         foreignBranches.registerAgent(resource.name(), agent::wakeForEvidenceLookup);
         port.recovers(resource.name(), true);
+        if (resource instanceof XaRecoverableResource xa) {
+            port.repeatRollbacksWith(resource.name(), xa::rollBackOnNewSession);
+        }
         agent.start();
     }
 

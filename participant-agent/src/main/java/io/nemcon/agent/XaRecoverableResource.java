@@ -195,10 +195,10 @@ public final class XaRecoverableResource implements RecoverableResource {
     }
 
     /**
-     * For Nemcon's adapters. Rolls back a branch that need not be prepared, on a connection of its own, so any thread may
-     * call it. Returns why that failed; empty if the resource no longer has the branch.
+     * Rolls back a branch that need not be prepared, on a connection of its own, so any thread may call it.
+     * Returns why that failed; empty if the resource no longer has the branch.
      */
-    public String rollBackOnNewSession(Xid xid) {
+    String rollBackOnNewSession(Xid xid) {
         try (XaSession own = sessionFactory.open()) {
             own.resource().rollback(xid);
             return "";

@@ -1,7 +1,6 @@
 package io.nemcon.jms;
 
 import io.nemcon.agent.ParticipantAgent;
-import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.text.Durations;
@@ -162,9 +161,7 @@ public final class NemconConnectionFactoryBuilder {
         if (clientId == null) { // before the agent connects, which makes some factories read-only
             clientId = VendorFactory.takeClientId(factory);
         }
-        XaRecoverableResource recovery = BrokerRecovery.of(name.toString(), factory, user, password);
-        agent.register(recovery);
-        nemcon.agentPort().repeatRollbacksWith(name, recovery::rollBackOnNewSession);
+        agent.register(BrokerRecovery.of(name.toString(), factory, user, password));
         given = true;
         pool.setBroker(factory, ordinary, clientId);
         return new NemconConnectionFactory(name, pool, agent, user, password);

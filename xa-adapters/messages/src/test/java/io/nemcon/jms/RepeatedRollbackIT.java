@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.agent.ParticipantAgent;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.NamedXa;
+import io.nemcon.jms.internal.BrokerRecovery;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
 import java.time.Duration;
@@ -83,6 +86,23 @@ class RepeatedRollbackIT {
         assertThat(Messages.receive(broker.factory(), QUEUE)).isNull();
 
         unreachable = false;
+
+        awaitRedelivery();
+    }
+
+    @Test
+    void theRollbackOfTheApplicationsOwnXaResourceIsRepeatedToo() throws Exception {
+        ParticipantAgent.of(nemcon).register(BrokerRecovery.of("own", broker.factory(), null, null));
+        tx.begin();
+        try (XAConnection connection = broker.factory().createXAConnection()) {
+            XASession session = connection.createXASession();
+            nemcon.transactionManager().getTransaction().enlistResource(new NamedXa("own", session.getXAResource()));
+            connection.start();
+            MessageConsumer consumer = session.createConsumer(session.createQueue(QUEUE));
+            assertThat(consumer.receive(WAIT_MS)).isNotNull();
+        }
+
+        tx.rollback();
 
         awaitRedelivery();
     }

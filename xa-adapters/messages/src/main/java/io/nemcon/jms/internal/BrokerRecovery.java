@@ -1,5 +1,6 @@
 package io.nemcon.jms.internal;
 
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.XaRecoverableResource;
 import jakarta.jms.XAConnectionFactory;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class BrokerRecovery {
      * @param user null to log in as the factory's own settings say
      * @throws IllegalArgumentException if the name has another length or other characters than names may have
      */
-    public static XaRecoverableResource of(
+    public static RecoverableResource of(
             String name, XAConnectionFactory broker, @Nullable String user, @Nullable String password) {
         return new XaRecoverableResource(name, () -> new BrokerSession(broker, user, password));
     }
