@@ -108,7 +108,8 @@ public final class Connecting {
         thread.start();
     }
 
-    static <C> C await(CompletableFuture<C> opened, long nanos) throws TimeoutException, ExecutionException {
+    /** Waits for the result. An interrupt does not end the wait; the thread stays interrupted. */
+    public static <C> C await(CompletableFuture<C> opened, long nanos) throws TimeoutException, ExecutionException {
         long start = System.nanoTime();
         boolean interrupted = false;
         try {
