@@ -11,6 +11,8 @@ import com.mysql.cj.jdbc.MysqlXADataSource;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.client.branch.Branch;
+import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.XAConnection;
@@ -180,6 +183,61 @@ class MySqlAdapterIT {
                 assertThat(agent.commit(prepared.get(0))).isEmpty();
                 assertThat(agent.ask(branch, new Witness("4711/1700000000000"))).isEqualTo(Testimony.COMMITTED);
             }
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"", "&allowMultiQueries=true"})
+        void aCommitThatAReadOnlyServerRefusesEndsAsARollback(String options) throws SQLException {
+            TestMySql.execute("create table checks.item (id int primary key)");
+            FakeTransactions transactions = new FakeTransactions();
+            try (NemconDataSource orders = NemconDataSource.builder(transactions, new FakeRegistrar(), "orders")
+                    .url(url + options)
+                    .user(TestMySql.USER)
+                    .password(TestMySql.PASSWORD)
+                    .examine(false)
+                    .build()) {
+                transactions.begin();
+                try (Connection connection = orders.getConnection();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute("insert into item values (1)");
+                }
+                TestMySql.execute("set global read_only = on");
+
+                OnePhaseEnd end = transactions.commitOnePhase();
+
+                assertThat(end.ended()).as(end.why()).isEqualTo(Ended.ROLLED_BACK);
+                assertThat(end.why()).contains("error 1290");
+                assertThat(TestMySql.selectValue("select count(*) from checks.item"))
+                        .isEqualTo("0");
+            } finally {
+                TestMySql.execute("set global read_only = off");
+            }
+        }
+
+        @Test
+        void theDoctorAsksAReplicationGroupToApplyItsBacklogBeforeANewPrimaryServes() throws SQLException {
+            TestMySql.execute("install plugin group_replication soname 'group_replication.so'");
+            try {
+                TestMySql.execute("set global group_replication_consistency = 'EVENTUAL'");
+                assertThat(doctorsFindings()).as("without a group").doesNotContain("group_replication");
+
+                TestMySql.execute("set global group_replication_group_name = '" + UUID.randomUUID() + "'");
+                assertThat(doctorsFindings()).contains("group_replication_consistency = 'BEFORE_ON_PRIMARY_FAILOVER'");
+
+                TestMySql.execute("set global group_replication_consistency = 'BEFORE_ON_PRIMARY_FAILOVER'");
+                assertThat(doctorsFindings()).doesNotContain("group_replication");
+            } finally {
+                TestMySql.execute(
+                        "set global group_replication_consistency = default", "uninstall plugin group_replication");
+            }
+        }
+
+        private String doctorsFindings() {
+            return new MySqlAdapter()
+                    .examinee(settings(url, TestMySql.USER))
+                    .facts()
+                    .findings()
+                    .toString();
         }
 
         @Test

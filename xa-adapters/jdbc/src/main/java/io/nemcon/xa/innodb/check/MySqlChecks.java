@@ -77,6 +77,7 @@ final class MySqlChecks {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("server version", "MySQL " + server.text("SELECT VERSION()")));
         findings.addAll(checkSettings(server));
+        checkGroupConsistency(server).ifPresent(findings::add);
         findings.add(preparedBranches(server, settings));
         return findings;
     }
@@ -99,6 +100,20 @@ final class MySqlChecks {
         return told.isPresent() && !Long.toString(told.getAsLong()).equals(server.text("SELECT CONNECTION_ID() + 0"))
                 ? Optional.of(BEHIND_A_PROXY)
                 : Optional.empty();
+    }
+
+    /** The group's name is a variable of its plugin, so only SHOW can ask for it on any server. */
+    private static Optional<Finding> checkGroupConsistency(InnoDbInspection server) throws SQLException {
+        String show = "SHOW GLOBAL VARIABLES WHERE Variable_name = ";
+        if (server.text(show + "'group_replication_group_name' AND Value <> ''") == null
+                || server.text(show + "'group_replication_consistency' AND Value = 'EVENTUAL'") == null) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.note(
+                "group replication",
+                "group_replication_consistency is EVENTUAL, so a new primary serves clients before it has applied its"
+                        + " backlog, and Nemcon may suspend the database for commits that are only late",
+                "SET PERSIST group_replication_consistency = 'BEFORE_ON_PRIMARY_FAILOVER' on every member"));
     }
 
     /** The format of the binary log does no harm until a replica reads it. */

@@ -66,6 +66,9 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     private Witness marker = Witness.NONE;
     private long voteSentNanos;
 
+    /** Whether the server refused the one-phase commit because it is read-only, which rolls the branch back. */
+    private boolean refusedAsReadOnly;
+
     MySqlCommands(
             BranchId id,
             AdapterSettings settings,
@@ -205,10 +208,15 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     @Override
     public void commitOnePhase() throws SQLException {
         String commit = "XA COMMIT " + xid + " ONE PHASE";
-        if (multiQueries) {
-            execute("XA END " + xid + "; " + commit);
-        } else {
-            Overlap.inRounds(List.of(this::endCapture, this::end, () -> execute(commit)));
+        try {
+            if (multiQueries) {
+                execute("XA END " + xid + "; " + commit);
+            } else {
+                Overlap.inRounds(List.of(this::endCapture, this::end, () -> execute(commit)));
+            }
+        } catch (SQLException e) {
+            refusedAsReadOnly = InnoDbErrors.is(e, InnoDbErrors.READ_ONLY) && refused(e);
+            throw e;
         }
     }
 
@@ -222,7 +230,14 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
                 throw e;
             }
         }
-        execute("XA ROLLBACK " + xid);
+        try {
+            execute("XA ROLLBACK " + xid);
+        } catch (SQLException e) {
+            // After any other error of a commit, a branch that is gone may have committed.
+            if (!refusedAsReadOnly || !InnoDbErrors.is(e, InnoDbErrors.UNKNOWN_XID)) {
+                throw e;
+            }
+        }
         if (capture != null) {
             capture.discard(connection);
         }
