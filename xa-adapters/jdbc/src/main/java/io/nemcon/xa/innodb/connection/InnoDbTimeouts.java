@@ -6,7 +6,9 @@ import io.nemcon.xa.timeouts.TimeoutDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,11 @@ public final class InnoDbTimeouts implements TimeoutDialect {
 
     private static final String IN_TRANSACTION = "idle_transaction_timeout";
     private static final String AT_ANY_TIME = "wait_timeout";
-    private static final String SAVED = "@nemcon_saved_timeout";
+    private static final String SAVED = "@nemcon_saved_";
+
+    /** MariaDB goes by these instead of {@link #IN_TRANSACTION}, unless they are 0. */
+    private static final List<String> OVERRIDES =
+            List.of("idle_write_transaction_timeout", "idle_readonly_transaction_timeout");
 
     private final String variable;
 
@@ -71,15 +77,30 @@ public final class InnoDbTimeouts implements TimeoutDialect {
         String current = "@@session." + variable;
         String inForce = "IF(" + current + " > 0, " + current + ", @@session." + AT_ANY_TIME + ")";
         String lowered = "IF(" + inForce + " > " + limitSeconds + ", " + limitSeconds + ", " + current + ")";
-        String restored =
-                "IF(" + current + " = " + limitSeconds + ", COALESCE(" + SAVED + ", " + current + "), " + current + ")";
-        return new Statements(
-                "SET " + SAVED + " = " + current + ", " + assign(lowered), "SET " + assign(restored), false);
+        StringJoiner set = new StringJoiner(", ", "SET ", "").add(saveAndAssign(variable, lowered));
+        StringJoiner reset = new StringJoiner(", ", "SET ", "").add(restore(variable, limitSeconds));
+        if (variable.equals(IN_TRANSACTION)) {
+            for (String override : OVERRIDES) {
+                set.add(saveAndAssign(override, "LEAST(@@session." + override + ", " + limitSeconds + ")"));
+                reset.add(restore(override, limitSeconds));
+            }
+        }
+        return new Statements(set.toString(), reset.toString(), false);
+    }
+
+    private static String saveAndAssign(String name, String value) {
+        return SAVED + name + " = @@session." + name + ", " + assign(name, value);
+    }
+
+    private static String restore(String name, int limitSeconds) {
+        String current = "@@session." + name;
+        String saved = "COALESCE(" + SAVED + name + ", " + current + ")";
+        return assign(name, "IF(" + current + " = " + limitSeconds + ", " + saved + ", " + current + ")");
     }
 
     /** MySQL takes a mix of signed and unsigned numbers for a decimal, which it refuses as the value. */
-    private String assign(String value) {
-        return "SESSION " + variable + " = CAST(" + value + " AS SIGNED)";
+    private static String assign(String name, String value) {
+        return "SESSION " + name + " = CAST(" + value + " AS SIGNED)";
     }
 
     @Override
