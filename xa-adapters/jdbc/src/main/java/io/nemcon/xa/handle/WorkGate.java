@@ -85,7 +85,13 @@ public final class WorkGate {
      */
     public void onCoordinated(boolean hasWorked) {
         CoordinatedSetting wanted = setting;
-        if (wanted == null || !wanted.require()) {
+        if (wanted != null && wanted.isForCoordination()) {
+            apply(wanted, hasWorked);
+        }
+    }
+
+    private void apply(CoordinatedSetting wanted, boolean hasWorked) {
+        if (!wanted.require()) {
             return;
         }
         if (!hasWorked || running.isBusy() || wanted.mayBeOccupied(earlyEnd.hasOpenStatements())) {
@@ -215,8 +221,8 @@ public final class WorkGate {
     void unwrapped() {
         earlyEnd.keepConnection();
         if (setting != null) {
-            if (setting.isForDriverAccess() && !running.isSealed()) {
-                onCoordinated(true);
+            if (!running.isSealed() && setting.beforeDriverAccess()) {
+                apply(setting, true);
             }
             setting.onUnwrapped();
         }
@@ -327,7 +333,8 @@ public final class WorkGate {
         session.onError(failure);
         listener.failed(failure);
         String ended = listener.endedBy(text);
-        return ended == null ? WorkErrors.explained(failure, context) : ended(ended, failure);
+        SQLException explained = setting == null ? failure : setting.explained(failure);
+        return ended == null ? WorkErrors.explained(explained, context) : ended(ended, explained);
     }
 
     /** Moves to a statement's next result, with which some drivers first report an error of that statement. */

@@ -21,6 +21,7 @@ record LocalTimeouts(double idleSeconds, double statementSeconds) {
 
     private static final String IDLE = "idle_in_transaction_session_timeout";
     private static final String STATEMENT = "statement_timeout";
+    private static final String UNREACHABLE = "tcp_user_timeout";
 
     private static final Pattern UNIT = Pattern.compile("[a-z]+$");
 
@@ -30,24 +31,35 @@ record LocalTimeouts(double idleSeconds, double statementSeconds) {
                 Double.parseDouble(String.valueOf(seconds[0])), Double.parseDouble(String.valueOf(seconds[1])));
     }
 
-    /** Takes one round trip, and a second one only to restore a value that turns out to have been stricter. */
-    static void setInOpenTransaction(Connection connection, int limitSeconds) throws SQLException {
+    /**
+     * Takes one round trip, and a second one only to restore a value that turns out to have been stricter.
+     *
+     * @param unreachableMs the {@code tcp_user_timeout}; 0 leaves it alone
+     * @param readOnly whether the transaction gets the default {@code tcp_user_timeout} instead
+     */
+    static void setInOpenTransaction(Connection connection, int limitSeconds, long unreachableMs, boolean readOnly)
+            throws SQLException {
+        String unreachable =
+                unreachableMs == 0 ? "" : ";SET LOCAL " + UNREACHABLE + " = " + (readOnly ? "DEFAULT" : unreachableMs);
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
-            statement.execute("SHOW " + IDLE + ";SHOW " + STATEMENT + lower(IDLE, 0, limitSeconds)
-                    + lower(STATEMENT, 0, limitSeconds));
-            String restoring = restore(IDLE, statement.getResultSet(), limitSeconds);
+            statement.execute("SHOW " + IDLE + ";SHOW " + STATEMENT + (unreachableMs == 0 ? "" : ";SHOW " + UNREACHABLE)
+                    + lower(IDLE, 0, limitSeconds) + lower(STATEMENT, 0, limitSeconds) + unreachable);
+            String restoring = restore(IDLE, statement.getResultSet(), limitSeconds * 1000L);
             statement.getMoreResults();
-            restoring += restore(STATEMENT, statement.getResultSet(), limitSeconds);
+            restoring += restore(STATEMENT, statement.getResultSet(), limitSeconds * 1000L);
+            if (statement.getMoreResults()) {
+                restoring += restore(UNREACHABLE, statement.getResultSet(), unreachableMs);
+            }
             if (!restoring.isEmpty()) {
                 statement.execute(restoring.substring(1));
             }
         }
     }
 
-    private static String restore(String setting, ResultSet shown, int limitSeconds) throws SQLException {
+    private static String restore(String setting, ResultSet shown, long limitMs) throws SQLException {
         long beforeMs = shownMillis(shown);
-        return beforeMs > 0 && beforeMs < limitSeconds * 1000L ? ";SET LOCAL " + setting + " = " + beforeMs : "";
+        return beforeMs > 0 && beforeMs < limitMs ? ";SET LOCAL " + setting + " = " + beforeMs : "";
     }
 
     /** The server shows a whole number with the largest unit that fits, and 0 without one. */

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.timeouts.TimeoutPolicy;
@@ -7,9 +8,11 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.jdbc.AutoSave;
 
 /**
@@ -39,6 +42,10 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
     private static final String REMEDY =
             "set idle_in_transaction_session_timeout for the role to more than the longest transaction takes";
 
+    private static final String PAUSED_READER = "If the application paused while it read a COPY, the cause may be"
+            + " tcp_user_timeout, which Nemcon sets to a third of the transaction's timeout, but at least "
+            + UNREACHABLE_SECONDS_MIN + " seconds. Make the transaction read-only, or give it a longer timeout.";
+
     /** The text of each setting is a valid interval. Zero means no limit, and a setting that the server lacks is null. */
     private static final String CURRENT = "pg_catalog.current_setting(name, true)::interval";
 
@@ -62,8 +69,16 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
 
     private final Support support;
 
+    /** Whether {@code tcp_user_timeout} takes effect. A server on Windows accepts it, and goes on showing 0. */
+    private final boolean hasUserTimeout;
+
     private PostgresTimeouts(Support support) {
+        this(support, false);
+    }
+
+    private PostgresTimeouts(Support support, boolean hasUserTimeout) {
         this.support = support;
+        this.hasUserTimeout = hasUserTimeout;
     }
 
     /** @param setsBehindPooler whether the branches are begun by {@link PostgresDatabase} */
@@ -75,8 +90,8 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
             return setsBehindPooler ? new PostgresTimeouts(Support.POOLER) : unsupported(connection);
         }
         for (Support tried : new Support[] {Support.FULL, Support.BETWEEN_STATEMENTS}) {
-            PostgresTimeouts timeouts = new PostgresTimeouts(tried);
-            if (timeouts.areAccepted(connection)) {
+            PostgresTimeouts timeouts = new PostgresTimeouts(tried, true).tryOut(connection);
+            if (timeouts != null) {
                 return timeouts;
             }
         }
@@ -105,17 +120,24 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
         }
     }
 
-    /** Tries the settings for the length of one statement. */
-    private boolean areAccepted(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("select pg_catalog.set_config(name, value, true) from "
-                    + settings(TimeoutPolicy.limitSeconds(0), Reach.STATEMENTS) + " where " + IS_LOOSER);
-            return true;
+    /** Tries the settings for the length of one statement. Returns null if the server refuses them. */
+    private @Nullable PostgresTimeouts tryOut(Connection connection) throws SQLException {
+        String query = "select name, case when " + IS_LOOSER + " then pg_catalog.set_config(name, value, true) else "
+                + "pg_catalog.current_setting(name, true) end from "
+                + settings(TimeoutPolicy.limitSeconds(0), Reach.STATEMENTS);
+        try (Statement statement = connection.createStatement();
+                ResultSet shown = statement.executeQuery(query)) {
+            boolean takesEffect = false;
+            while (shown.next()) {
+                takesEffect |= shown.getString(1).equals("tcp_user_timeout")
+                        && !Objects.toString(shown.getString(2), "0").equals("0");
+            }
+            return new PostgresTimeouts(support, takesEffect);
         } catch (SQLException refused) {
             if (connection.isClosed()) {
                 throw refused;
             }
-            return false;
+            return null;
         }
     }
 
@@ -149,7 +171,7 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
      * to the savepoint of an earlier statement, whose work would then be missing from the commit.
      */
     @Override
-    public void setForTransaction(Connection connection, long millisLeft) throws SQLException {
+    public void setForTransaction(Connection connection, int limitSeconds) throws SQLException {
         if (!isSettable()) {
             return;
         }
@@ -157,20 +179,44 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
         AutoSave ofApplication = driver.getAutosave();
         driver.setAutosave(AutoSave.NEVER);
         try {
-            LocalTimeouts.setInOpenTransaction(connection, TimeoutPolicy.limitSeconds(millisLeft));
+            LocalTimeouts.setInOpenTransaction(
+                    connection, limitSeconds, hasUserTimeout ? unreachableMs(limitSeconds) : 0, isReadOnly(connection));
         } finally {
             driver.setAutosave(ofApplication);
         }
     }
 
+    /** The driver passes the read-only mode on unless its {@code readOnlyMode} is {@code ignore}. */
+    @Override
+    public boolean isReadOnly(Connection connection) {
+        try {
+            return isSettable()
+                    && DriverConnections.unwrapFully(connection)
+                            .unwrap(BaseConnection.class)
+                            .hintReadOnly();
+        } catch (SQLException closedOrHidden) {
+            return false;
+        }
+    }
+
+    @Override
+    public String pausedReaderHint() {
+        return hasUserTimeout ? PAUSED_READER : "";
+    }
+
+    private static long unreachableMs(int limitSeconds) {
+        int part = TimeoutPolicy.timeoutSeconds(limitSeconds) / UNREACHABLE_PARTS_OF_TIMEOUT;
+        return Math.max(UNREACHABLE_SECONDS_MIN, part) * 1000L;
+    }
+
     /** Each value is written as the server shows that setting: with a unit, or for TCP without one. */
     private String settings(int limitSeconds, Reach reach) {
-        int unreachableSeconds = Math.max(
-                UNREACHABLE_SECONDS_MIN, TimeoutPolicy.timeoutSeconds(limitSeconds) / UNREACHABLE_PARTS_OF_TIMEOUT);
         return "(values ('tcp_keepalives_idle', '" + (UNREACHABLE_SECONDS_MIN - PROBES * PROBE_INTERVAL_SECONDS)
                 + "'), ('tcp_keepalives_interval', '" + PROBE_INTERVAL_SECONDS
-                + "'), ('tcp_keepalives_count', '" + PROBES
-                + "'), ('tcp_user_timeout', '" + unreachableSeconds * 1000L + "')"
+                + "'), ('tcp_keepalives_count', '" + PROBES + "')"
+                + (hasUserTimeout && reach != Reach.UNREACHABLE_CLIENTS
+                        ? ", ('tcp_user_timeout', '" + unreachableMs(limitSeconds) + "')"
+                        : "")
                 + (support == Support.FULL
                         ? ", ('client_connection_check_interval', '" + PROBE_INTERVAL_SECONDS + "s')"
                         : "")
@@ -190,7 +236,12 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
     public Finding describe() {
         return switch (support) {
             case FULL, BETWEEN_STATEMENTS ->
-                Finding.ok(CHECK, "the server releases the rows of a vanished machine within 45 seconds");
+                Finding.ok(
+                        CHECK,
+                        "the server releases the rows of a vanished machine "
+                                + (hasUserTimeout ? "within 45 seconds" : "after the transaction's timeout")
+                                + "; those of a transaction with this database alone, on a pool of the application,"
+                                + " may take longer");
             case POOLER ->
                 Finding.ok(
                         CHECK,

@@ -29,6 +29,7 @@ public final class BorrowedConnection {
     private boolean filtered = true;
     private boolean settled;
     private Cleanup cleanup = connection -> {};
+    private volatile Runnable beforeDiscarding = () -> {};
 
     /** Null unless {@link #keepOpen} was called. */
     private @Nullable CompletableFuture<Boolean> givenBack;
@@ -67,6 +68,15 @@ public final class BorrowedConnection {
     /** Sets what {@link #giveBack} does first. The connection is discarded if that fails. */
     public void beforeGivingBack(Cleanup action) {
         cleanup = action;
+    }
+
+    /** Sets what {@link #discard} does first. */
+    public void beforeDiscarding(Runnable action) {
+        beforeDiscarding = action;
+    }
+
+    public String poolName() {
+        return pool.name();
     }
 
     /**
@@ -190,6 +200,7 @@ public final class BorrowedConnection {
             return;
         }
         settled = true;
+        beforeDiscarding.run();
         pool.evict(connection);
         if (givenBack != null) {
             givenBack.complete(false);

@@ -1,9 +1,9 @@
 package io.nemcon.xa.timeouts;
 
 import com.zaxxer.hikari.HikariConfig;
-import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.handle.CoordinatedSetting;
+import io.nemcon.xa.handle.CoordinatedSetting.Need;
 import io.nemcon.xa.handle.KeptTimeouts;
 import io.nemcon.xa.local.LocalDialect;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * time of a statement. A connection that serves such statements gets that limit only for a coordinated transaction, or
  * else it would have to be set and reset in turns.
  *
- * <p>A pool that Nemcon borrows from has users that it does not see, so it keeps only the timeouts that end unreachable
- * clients. A coordinated transaction gets the others too, for as long as it has the connection.
+ * <p>A pool that Nemcon borrows from has users that it does not see, so it keeps only the keepalive probes, which
+ * end no healthy client. A coordinated transaction gets the others too, for as long as it has the connection.
  */
 public final class ServerTimeouts {
 
@@ -149,52 +149,53 @@ public final class ServerTimeouts {
         }
     }
 
-    /** Returns what a coordinated transaction needs beyond {@link #set}; null if there is nothing. */
+    /** Returns what a transaction may come to need beyond {@link #set}; null if there is nothing. */
     public @Nullable CoordinatedSetting forCoordination(BorrowedConnection borrowed, LongSupplier millisLeft)
             throws SQLException {
         TimeoutDialect server = dialect;
-        if (server == null || alwaysAll || (ownPool && !server.limitsStatements())) {
+        if (server == null) {
             return null;
         }
-        SessionTimeouts session = SessionTimeouts.of(borrowed.connection());
-        if (ownPool && !session.servesStatementsAlone()) {
-            return null;
+        Need need = needOf(server, SessionTimeouts.of(borrowed.connection()));
+        if (server instanceof TimeoutDialect.OfTransaction local) {
+            return new CoordinatedSetting(new BranchTimeouts(local, borrowed, millisLeft), need);
         }
-        CoordinatedSetting.Action action = () -> {
-            session.setServesStatementsAlone(false);
-            setInTransaction(server, borrowed, millisLeft.getAsLong());
-        };
-        return new CoordinatedSetting(action, ownPool);
+        return need == Need.NONE
+                ? null
+                : new CoordinatedSetting(() -> setUntilGivenBack(server, borrowed, millisLeft.getAsLong()), need);
     }
 
-    private void setInTransaction(TimeoutDialect server, BorrowedConnection borrowed, long millisLeft)
-            throws SQLException {
-        Connection pooled = borrowed.connection();
-        int limitSeconds = TimeoutPolicy.limitSeconds(millisLeft);
-        if (limitSeconds == TimeoutPolicy.UNLIMITED) {
-            return;
+    private Need needOf(TimeoutDialect server, SessionTimeouts session) {
+        if (alwaysAll) {
+            return Need.NONE;
         }
-        if (server instanceof TimeoutDialect.OfTransaction local) {
-            local.setForTransaction(DriverConnections.unwrapFully(pooled), millisLeft);
-        } else {
+        if (!ownPool) {
+            return Need.COORDINATION;
+        }
+        return server.limitsStatements() && session.servesStatementsAlone()
+                ? Need.COORDINATION_OR_DRIVER_ACCESS
+                : Need.NONE;
+    }
+
+    private void setUntilGivenBack(TimeoutDialect server, BorrowedConnection borrowed, long millisLeft)
+            throws SQLException {
+        int limitSeconds = TimeoutPolicy.limitSeconds(millisLeft);
+        if (limitSeconds != TimeoutPolicy.UNLIMITED) {
             borrowed.beforeGivingBack(SessionTimeouts::remove);
-            set(server, pooled, limitSeconds, Reach.IDLE_TRANSACTIONS);
+            set(server, borrowed.connection(), limitSeconds, Reach.IDLE_TRANSACTIONS);
         }
     }
 
     /** Restores the session's own settings, for work outside of transactions that is not watched. */
     public void remove(Connection pooled) throws SQLException {
-        SessionTimeouts session = SessionTimeouts.of(pooled);
-        Timeouts now = session.applied();
-        if (now != null && now.reach() != Reach.UNREACHABLE_CLIENTS) {
+        if (SessionTimeouts.of(pooled).limitsTransactions()) {
             SessionTimeouts.remove(pooled);
         }
     }
 
     /**
      * Keeps those timeouts that ordinary statements outside of transactions do not notice. All of them are removed before
-     * the application works with the driver itself, because even those for unreachable clients would end a COPY whose
-     * reader pauses.
+     * the application works with the driver itself, because one of them would end a COPY whose reader pauses.
      */
     public KeptTimeouts keepForStatementsAlone(Connection pooled) throws SQLException {
         Connection physical = pooled.unwrap(Connection.class);

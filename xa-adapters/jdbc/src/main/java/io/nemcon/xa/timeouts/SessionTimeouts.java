@@ -56,6 +56,12 @@ final class SessionTimeouts {
         servesStatementsAlone = alone;
     }
 
+    /** Whether more is set than what the other users of a pool do not notice. */
+    boolean limitsTransactions() {
+        Timeouts now = applied;
+        return now != null && now.reach() != Reach.UNREACHABLE_CLIENTS;
+    }
+
     /** Returns null if none are set. */
     @Nullable
     Timeouts applied() {

@@ -17,7 +17,7 @@ public interface TimeoutDialect {
 
     /** What the timeouts end. Each constant includes the ones before it. */
     enum Reach {
-        /** The session of a client whose machine does not answer. That leaves the other users of a pool alone. */
+        /** The session of a client whose machine answers no keepalive probes. That leaves the other users of a pool alone. */
         UNREACHABLE_CLIENTS,
         /** A transaction whose client sends nothing. That leaves statements in auto-commit mode alone. */
         IDLE_TRANSACTIONS,
@@ -39,8 +39,17 @@ public interface TimeoutDialect {
 
     /** Implemented by a dialect whose settings can end with the transaction. */
     interface OfTransaction {
-        /** Limits the open transaction without taking its snapshot, and keeps settings that are stricter. */
-        void setForTransaction(Connection connection, long millisLeft) throws SQLException;
+        /**
+         * Limits the open transaction without taking its snapshot, and keeps settings that are stricter. If it is
+         * read-only, its client may stop reading for any time.
+         */
+        void setForTransaction(Connection connection, int limitSeconds) throws SQLException;
+
+        /** Whether the server refuses the transaction's writes and row locks. Sends nothing. */
+        boolean isReadOnly(Connection connection);
+
+        /** Returns sentences that name the setting which ends a client that stops reading; empty if there is none. */
+        String pausedReaderHint();
     }
 
     /**

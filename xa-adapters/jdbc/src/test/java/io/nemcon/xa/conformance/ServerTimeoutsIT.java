@@ -244,11 +244,11 @@ class ServerTimeoutsIT {
                 assertThat(limitInTransaction(transactions, orders, Duration.ofSeconds(60)))
                         .isEqualTo(serversLimit());
                 if (isPostgres()) {
-                    assertThat(PlainSql.text(pool, "show tcp_user_timeout")).isEqualTo("20000");
-                    assertTcpTimeoutEndsBefore(
+                    assertThat(PlainSql.text(pool, "show tcp_user_timeout")).isEqualTo("0");
+                    assertKeepalivesEndBefore(
                             connection -> connection.unwrap(PGConnection.class), transactions, orders);
-                    assertTcpTimeoutEndsBefore(connection -> connection.setAutoCommit(false), transactions, orders);
-                    assertTcpTimeoutEndsBefore(
+                    assertKeepalivesEndBefore(connection -> connection.setAutoCommit(false), transactions, orders);
+                    assertKeepalivesEndBefore(
                             connection -> connection.createStatement().execute("begin; commit"), transactions, orders);
                 }
                 assertThat(orders.limits()).doesNotContain("vanish");
@@ -263,14 +263,14 @@ class ServerTimeoutsIT {
         }
     }
 
-    /** The timeout would end a COPY whose reader pauses. For other statements it stays, which saves two round trips. */
-    private void assertTcpTimeoutEndsBefore(
+    /** For other statements they stay, which saves two round trips. */
+    private void assertKeepalivesEndBefore(
             ThrowingConsumer<Connection> work, FakeTransactions transactions, DataSource source) throws SQLException {
         limitInTransaction(transactions, source, Duration.ofSeconds(60));
         try (Connection alone = source.getConnection()) {
-            assertThat(text(alone, "show tcp_user_timeout")).isEqualTo("20000");
+            assertThat(text(alone, "show tcp_keepalives_idle")).isEqualTo("10");
             work.accept(alone);
-            assertThat(text(alone, "show tcp_user_timeout")).isEqualTo("0");
+            assertThat(text(alone, "show tcp_keepalives_idle")).isNotEqualTo("10");
         }
     }
 
