@@ -19,9 +19,19 @@ final class PostgresFunctions {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresFunctions.class);
 
+    /**
+     * Whether the function for new transaction ids is that of an unchanged PostgreSQL. There it is not called, because
+     * each id that is used up could hide the loss of a transaction from the check for a restore.
+     */
+    private static final String HAS_OWN_IDS = "pg_catalog.current_setting('server_version') ~ '^[0-9]+[.][0-9]+( |$)'"
+            + " and exists (select 1 from pg_catalog.pg_proc where proname = 'pg_current_xact_id'"
+            + " and prosrc = 'pg_current_xact_id')";
+
     /** Queries that any branch or agent depends on. They change nothing, and work on a standby too. */
     private static final List<String> REQUIRED = List.of(
             "select pg_catalog.pg_current_xact_id_if_assigned()",
+            "select case when not pg_catalog.pg_is_in_recovery() and not (" + HAS_OWN_IDS + ") then "
+                    + PostgresSession.XID + " end",
             "select case when not pg_catalog.pg_is_in_recovery() then pg_catalog.pg_xact_status('2') end",
             "select " + Pooler.PID + ", " + Pooler.RUN,
             "select count(*) from pg_catalog.pg_prepared_xacts",

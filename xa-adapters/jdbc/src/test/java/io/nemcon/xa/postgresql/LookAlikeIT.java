@@ -16,9 +16,14 @@ import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestPostgres;
+import io.nemcon.xa.timeouts.ServerTimeouts;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -33,6 +38,7 @@ class LookAlikeIT extends PostgresTest {
 
     private static final String TRANSACTION_IDS =
             "pg_current_xact_id pg_current_xact_id_if_assigned pg_xact_status txid_current";
+    private static final String NEW_TRANSACTION_ID = "pg_current_xact_id";
     private static final String START_TIME = "pg_postmaster_start_time";
     private static final String LOG_POSITIONS = "pg_current_wal_insert_lsn pg_last_wal_replay_lsn";
     private static final String LOG = LOG_POSITIONS + " pg_walfile_name pg_control_system";
@@ -42,6 +48,7 @@ class LookAlikeIT extends PostgresTest {
         return Stream.of(false, true)
                 .flatMap(listed -> Stream.of(
                         Arguments.of(TRANSACTION_IDS, listed, Mode.LOCAL),
+                        Arguments.of(NEW_TRANSACTION_ID, listed, Mode.LOCAL),
                         Arguments.of(START_TIME, listed, Mode.LOCAL),
                         Arguments.of(TRANSACTION_IDS + " " + START_TIME + " " + LOG, listed, Mode.LOCAL),
                         Arguments.of(LOG, listed, Mode.LOCAL),
@@ -90,7 +97,7 @@ class LookAlikeIT extends PostgresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {TRANSACTION_IDS, START_TIME})
+    @ValueSource(strings = {TRANSACTION_IDS, NEW_TRANSACTION_ID, START_TIME})
     void twoPhaseModeIsRefusedWithTheRemedy(String functions) throws SQLException {
         NemconDataSourceBuilder builder =
                 builder("orders").url(databaseWithout(functions, false)).examine(false);
@@ -138,6 +145,35 @@ class LookAlikeIT extends PostgresTest {
         assertThatThrownBy(() -> execute(orders, WITHDRAW_TEN)).isInstanceOf(SQLException.class);
 
         assertThat(transactions.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
+    }
+
+    @Test
+    void tryingTheFunctionsOfPostgresItselfUsesUpNoTransactionId() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            assertThat(PostgresFunctions.lacking(connection)).isEmpty();
+
+            ResultSet assigned = statement.executeQuery("select 1 where pg_current_xact_id_if_assigned() is not null");
+            assertThat(assigned.next()).isFalse();
+        }
+    }
+
+    /** On Windows the server accepts the setting, and goes on showing 0. */
+    @Test
+    void doctorPromisesNoShortTimeIfTheServerIgnoresTcpUserTimeout() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            assertThat(ServerTimeouts.check(connection, true).orElseThrow().words())
+                    .contains("45 seconds");
+            TestPostgres.executeAsSuperuser(url, """
+                    alter function set_config rename to real_set_config;
+                    create function pg_catalog.set_config(text, text, boolean) returns text language sql as
+                      $$ select real_set_config($1, case $1 when 'tcp_user_timeout' then '0' else $2 end, $3) $$""");
+
+            assertThat(ServerTimeouts.check(connection, true).orElseThrow().words())
+                    .contains("after the transaction's timeout")
+                    .doesNotContain("45 seconds");
+        }
     }
 
     /** Creates a database without these functions. If they are listed, they stay in its catalog and only fail. */
