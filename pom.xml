@@ -97,8 +97,8 @@
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <!-- Only the first JIT compiler: a test class is over before the second one's work pays, and on two cores that
-         work slows down the tests. -->
-    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+         work slows down the tests. Tests wait in asynchronous tasks, for which two cores would get only one thread. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=16</test.options>
     <argLine>${test.options}</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The integration tests of a plain "mvn verify". The stages of .ci/run select the others. -->
