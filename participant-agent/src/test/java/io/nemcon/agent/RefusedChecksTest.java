@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.node.LedgerNode;
@@ -89,6 +90,11 @@ class RefusedChecksTest {
         @Override
         public CounterRows readCounters() {
             return null;
+        }
+
+        @Override
+        public void repeat(RepeatableStep step) {
+            throw new AssertionError("this process has made no step");
         }
 
         @Override
