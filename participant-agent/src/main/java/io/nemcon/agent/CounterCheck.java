@@ -149,13 +149,21 @@ final class CounterCheck<X extends Exception> {
     /**
      * Returns {@link CounterRows#endedBelow} if this database has the stored id and all steps that the coordinator knows;
      * otherwise 0.
+     *
+     * @param sameIdentity whether only lower numbers of its server can show that it is a copy. Those of an undo log do not,
+     *     because that may have been restored without the counters
      */
-    long endedBelowIfIntact() throws X, GroupUnreachableException, InterruptedException {
-        List<Counter> known = reader == null ? List.of() : queryCounters();
-        CounterRows rows = reader == null || known.isEmpty() ? null : reader.readCounters();
-        return rows != null && known.stream().allMatch(one -> one.steps() != 0 && rows.stepsOf(one) >= one.steps())
-                ? rows.endedBelow()
-                : 0;
+    long endedBelowOfCopy(boolean sameIdentity) throws X, GroupUnreachableException, InterruptedException {
+        if (reader == null) {
+            return 0;
+        }
+        List<Counter> known = queryCounters();
+        CounterRows rows = known.isEmpty() ? null : reader.readCounters();
+        if (rows == null || rows.endedBelow() == 0 || (sameIdentity && !reader.isBelow(rows.endedBelow()))) {
+            return 0;
+        }
+        boolean intact = known.stream().allMatch(one -> one.steps() != 0 && rows.stepsOf(one) >= one.steps());
+        return intact ? rows.endedBelow() : 0;
     }
 
     /** Whether this database claims to be an upgrade of the previous one, but lacks the id that is stored in that. */

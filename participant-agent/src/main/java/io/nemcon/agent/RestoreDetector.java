@@ -108,12 +108,12 @@ final class RestoreDetector {
         boolean aboveHighWaterMark = number > standing.mark();
         Mismatch mismatch =
                 findIdentityMismatch(resource, position, primary, counters, aboveHighWaterMark, standing.mark() == 0);
-        boolean mayHaveMoved =
-                mismatch.reason().isEmpty() ? !aboveHighWaterMark && standing.mark() > 0 : mismatch.isUnrelated();
-        if (mayHaveMoved
-                && standing.incident() == 0
-                && acceptMove(resource, standing.mark(), position, primary, counters)) {
-            return checkResource(resource, position, primary, counters);
+        boolean sameIdentity = mismatch.reason().isEmpty();
+        if (standing.incident() == 0 && (sameIdentity ? !aboveHighWaterMark : mismatch.isUnrelated())) {
+            long endedBelow = counters.endedBelowOfCopy(sameIdentity);
+            if (acceptMove(resource, standing.mark(), endedBelow, position, primary)) {
+                return checkResource(resource, position, primary, counters);
+            }
         }
         if (!mismatch.reason().isEmpty()) {
             return mismatch.isUnrelated() && position.goesOnAsStranger(mismatch.reason())
@@ -153,9 +153,8 @@ final class RestoreDetector {
      * @return whether this or another process has had the mark reset
      */
     private <X extends Exception> boolean acceptMove(
-            ResourceName resource, long mark, Position<X> position, PrimaryCheck<X> primary, CounterCheck<X> counters)
+            ResourceName resource, long mark, long endedBelow, Position<X> position, PrimaryCheck<X> primary)
             throws X, GroupUnreachableException, InterruptedException {
-        long endedBelow = counters.endedBelowIfIntact();
         String database = endedBelow > mark ? position.database() : "";
         if (!database.isEmpty()
                 && position.lostCommits().isEmpty()

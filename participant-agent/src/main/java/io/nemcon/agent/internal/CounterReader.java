@@ -17,6 +17,11 @@ public interface CounterReader<X extends Exception> {
     /** Whether a database with this identity can succeed the previous one only if it has the same stored id. */
     boolean needsStoredId(String previousIdentity, String identity) throws X;
 
+    /** Whether the server itself has yet to reach this transaction number. */
+    default boolean isBelow(long number) throws X {
+        return false;
+    }
+
     /** Called with the steps that a check has found in the database. */
     default void onVerified(List<Counter> counters) {}
 

@@ -90,6 +90,11 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
     }
 
     @Override
+    public boolean isBelow(long number) throws ResourceUnreachableException {
+        return runner.run(connection -> table(connection).isBelow(connection, number));
+    }
+
+    @Override
     public CounterWriter writer() {
         return this;
     }

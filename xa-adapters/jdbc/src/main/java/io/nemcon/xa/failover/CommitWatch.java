@@ -249,6 +249,13 @@ public final class CommitWatch {
         }
 
         @Override
+        public boolean isBelow(long number) throws SQLException {
+            boolean below = table.isBelow(pooled, number);
+            endTransaction(pooled);
+            return below;
+        }
+
+        @Override
         public boolean needsStoredId(String previousIdentity, String identity) {
             return table.needsStoredId(previousIdentity, identity);
         }

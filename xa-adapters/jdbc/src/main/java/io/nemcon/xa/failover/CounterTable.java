@@ -102,6 +102,11 @@ public class CounterTable {
         return false;
     }
 
+    /** See {@link CounterReader#isBelow}. */
+    protected boolean isBelow(Connection connection, long number) throws SQLException {
+        return false;
+    }
+
     /** Returns false if the catalog shows that there is no table. */
     protected boolean mayExist(Connection connection) throws SQLException {
         return true;

@@ -66,6 +66,12 @@ final class PostgresCounterTable extends CounterTable {
     }
 
     @Override
+    protected boolean isBelow(Connection connection, long number) throws SQLException {
+        String query = "select pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot()) < '" + number + "'::xid8";
+        return "t".equals(queryString(connection, query));
+    }
+
+    @Override
     protected boolean mayExist(Connection connection) throws SQLException {
         return queryString(connection, "select 1" + CATALOG) != null;
     }

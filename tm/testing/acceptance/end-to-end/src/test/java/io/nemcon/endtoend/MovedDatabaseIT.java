@@ -7,8 +7,10 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.database.PostgresServer;
+import io.nemcon.fixtures.database.Standby;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MovedDatabaseIT extends EndToEnd {
 
     private static final String SALE = "create table sale (id int primary key)";
+    private static final String USE_IDS =
+            "do $$ begin for i in 1..1000 loop perform txid_current(); commit; end loop; end $$";
     private static final String COUNTERS =
             "select string_agg(writer || '=' || steps, ' ' order by writer) from nemcon_tx.nemcon_counter";
 
@@ -27,9 +31,7 @@ class MovedDatabaseIT extends EndToEnd {
         config = embedded ? NemconConfig.embedded(folder.resolve("ledger")) : NemconConfig.group(startNode("node"));
         PostgresServer blue = startServer("blue");
         PostgresServer green = startServer("green");
-        PlainSql.execute(
-                (copyHasHigherIds ? green : blue).admin(),
-                "do $$ begin for i in 1..1000 loop perform txid_current(); commit; end loop; end $$");
+        PlainSql.execute((copyHasHigherIds ? green : blue).admin(), USE_IDS);
         sellAndStop(blue, 1);
         subscribe(green, blue);
         PlainSql.execute(green.admin(), "alter subscription copy disable");
@@ -45,6 +47,26 @@ class MovedDatabaseIT extends EndToEnd {
         sellAndStop(green, 4);
         assertThat(PlainSql.texts(green.admin(), "select id from sale order by id"))
                 .containsExactly("1", "2", "3", "4");
+    }
+
+    /** A clone of the server's files keeps its system identifier, and then falls behind in its transaction ids. */
+    @Test
+    void aLogicalReplicaThatBeganAsACloneIsAccepted() throws Exception {
+        config = NemconConfig.group(startNode("node"));
+        PostgresServer blue = startServer("blue");
+        Standby clone = teardown.add(Standby.asSuperuser(blue));
+        clone.cutOff();
+        PostgresServer green = clone.server();
+        PlainSql.execute(green.admin(), "select pg_promote()");
+        PlainSql.execute(blue.admin(), USE_IDS);
+        sellAndStop(blue, 1);
+        subscribe(green, blue);
+        blue.close();
+
+        sellAndStop(green, 2);
+
+        assertThat(PlainSql.texts(green.admin(), "select id from sale order by id"))
+                .containsExactly("1", "2");
     }
 
     private PostgresServer startServer(String name) throws Exception {
