@@ -19,6 +19,8 @@
 
   <properties>
     <java.version>25</java.version>
+    <!-- The broker of Spring Boot's own version does not start on Java 25. -->
+    <artemis.version>2.44.0</artemis.version>
     <!-- What the formatter does in the profile "lint": check or apply. -->
     <spotless.goal>check</spotless.goal>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=16</argLine>

@@ -279,7 +279,7 @@ class HibernateIT {
         assertThatThrownBy(() -> entities.createNativeQuery("select 1 from pg_sleep(30)", Integer.class)
                         .getSingleResult())
                 .hasStackTraceContaining("timed out after 1 s")
-                .isInstanceOfAny(QueryTimeoutException.class, jakarta.persistence.QueryTimeoutException.class);
+                .hasCauseInstanceOf(QueryTimeoutException.class);
         assertThatThrownBy(tx::commit).isInstanceOf(RollbackException.class).hasMessageContaining("timed out");
         closeAfterRollbackElsewhere(entities);
 
