@@ -2,8 +2,8 @@ package io.nemcon.spring.boot.datasource;
 
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.client.Nemcon;
+import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
-import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -33,7 +32,8 @@ import org.springframework.util.ClassUtils;
 final class ShardedDataSource {
 
     private static final String URL = "jdbc:shardingsphere:";
-    private static final String DRIVER = "org.apache.shardingsphere.driver.ShardingSphereDriver";
+    private static final String DRIVER_CACHE =
+            "org.apache.shardingsphere.driver.jdbc.core.driver.DriverDataSourceCache";
     private static final String DATA_SOURCE =
             "org.apache.shardingsphere.driver.jdbc.core.datasource.ShardingSphereDataSource";
     private static final String CATALOG_SWITCH = "CatalogSwitchableDataSource";
@@ -76,7 +76,7 @@ final class ShardedDataSource {
             if (url == null || !isItsUrl(url)) {
                 return null;
             }
-            logical = withOwnDriver(url, databases);
+            logical = withOwnPools(url, databases);
         }
         ShardedDataSource sharded = new ShardedDataSource(logical, nemcon, enlister);
         try (Connection connection = sharded.connect()) {
@@ -93,13 +93,13 @@ final class ShardedDataSource {
         return login == null ? null : login.getJdbcUrl();
     }
 
-    /** The registered driver shares its pools with every application context in this JVM, and never closes them. */
-    private static DataSource withOwnDriver(String url, ConfiguredDatabases databases) throws SQLException {
-        if (!ClassUtils.isPresent(DRIVER, null)) {
+    /** The driver shares its pools with every application context in this JVM, and never closes them. */
+    private static DataSource withOwnPools(String url, ConfiguredDatabases databases) throws SQLException {
+        if (!ClassUtils.isPresent(DRIVER_CACHE, null)) {
             throw new SQLException("its URL is that of ShardingSphere-JDBC, which is not on the class path");
         }
-        Driver driver = (Driver) BeanUtils.instantiateClass(ClassUtils.resolveClassName(DRIVER, null));
-        DataSource logical = new SimpleDriverDataSource(driver, url);
+        Object cache = BeanUtils.instantiateClass(ClassUtils.resolveClassName(DRIVER_CACHE, null));
+        DataSource logical = (DataSource) call(cache, "get", url, URL);
         try (Connection connection = logical.getConnection()) {
             for (Object unit : unitsOf(connection).values()) {
                 if (poolOf(unit) instanceof AutoCloseable pool) {
@@ -201,6 +201,9 @@ final class ShardedDataSource {
         try {
             return Objects.requireNonNull(
                     target.getClass().getMethod(method, types).invoke(target, arguments), method);
+        } catch (InvocationTargetException failed) {
+            Throwable cause = failed.getTargetException();
+            throw cause instanceof SQLException ofDatabase ? ofDatabase : new SQLException(cause.toString(), cause);
         } catch (ReflectiveOperationException changed) {
             throw unsupportedVersion(changed);
         }
@@ -208,6 +211,6 @@ final class ShardedDataSource {
 
     private static SQLException unsupportedVersion(@Nullable Exception cause) {
         return new SQLException(
-                "Nemcon can't reach the shards of this version of ShardingSphere-JDBC; it is tested with 5.5.2", cause);
+                "Nemcon can't reach the shards of this version of ShardingSphere-JDBC; it is tested with 5.5.3", cause);
     }
 }
