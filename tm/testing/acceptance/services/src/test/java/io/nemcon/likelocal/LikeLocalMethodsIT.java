@@ -63,7 +63,7 @@ class LikeLocalMethodsIT {
             "stock.announce stock.take stock.announce billing.bareAnnounce",
             "stock.take billing.stock.take billing.stock.left",
             "billing.stock.reserve stock.confirm",
-            "take flush stock.orders.left stock.orders.announce",
+            "take flush stock.orders.left stock.orders.bareAnnounce",
             "left flush stock.orders.take left");
 
     /** These depend on how long entities stay managed. */
