@@ -19,7 +19,8 @@
 
   <properties>
     <java.version>25</java.version>
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=16</argLine>
+    <!-- The embedded Artemis broker of this Spring Boot cannot free its buffers unless Netty may use Unsafe. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=16 --sun-misc-unsafe-memory-access=allow</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <failsafe.includes>**/*SmokeIT.java</failsafe.includes>
     <maven.deploy.skip>true</maven.deploy.skip>
