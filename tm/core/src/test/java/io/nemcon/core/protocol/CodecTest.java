@@ -251,7 +251,7 @@ class CodecTest {
                 .containsExactly(
                         1, 2, 3, 4, 5, 6, 7, 8, 16, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 32, 33, 34, 35, 37, 38, 40,
                         41, 42, 43, 44, 45, 46, 47, 48, 50, 51, 52, 53, 54, 55, 60, 61, 62, 63, 66, 67, 68, 69, 70, 72,
-                        73);
+                        73, 74);
         assertThat(CommandCodec.encode(new Command.LeaderStarted())).containsExactly(2);
         assertThat(ResultCodec.encode(new Result.Decided(Outcome.FORGOTTEN, Reason.OPERATOR)))
                 .containsExactly(5, 3, 8);
