@@ -31,8 +31,11 @@ public interface CommitMarkers {
         return witness.isPresent();
     }
 
-    /** Whether the marker of a branch may be its decision row, which therefore has to stay until it is counted. */
-    default boolean canBeRemoved() {
+    /**
+     * Whether the markers are rows. Those have to be kept until they are counted, and can also be lost while the server
+     * runs.
+     */
+    default boolean areRows() {
         return true;
     }
 

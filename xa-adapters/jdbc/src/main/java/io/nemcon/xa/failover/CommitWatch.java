@@ -66,7 +66,7 @@ public final class CommitWatch {
         return witness -> {
             CompletableFuture<Void> released =
                     commits.record(branch, markers != null && markers.hasRow(witness) ? witness : null, began);
-            return markers != null && markers.canBeRemoved() ? released : CompletableFuture.completedFuture(null);
+            return markers != null && markers.areRows() ? released : CompletableFuture.completedFuture(null);
         };
     }
 
@@ -113,15 +113,14 @@ public final class CommitWatch {
     public boolean isIntact(Connection pooled) throws SQLException {
         List<Counter> expected =
                 Stream.concat(Stream.ofNullable(ownStep), otherSteps.stream()).toList();
-        if (expected.isEmpty() && commits.snapshot().withRows().isEmpty()) {
-            return true;
-        }
         Long onlyWriter = expected.size() == 1 ? Long.valueOf(expected.get(0).writer()) : null;
         CounterRows rows = expected.isEmpty() ? null : read(pooled, server, onlyWriter);
         return (rows == null
                         || expected.stream()
                                 .allMatch(step -> rows.lossOf(step, true).isEmpty()))
-                && lossOfOwnCommit(pooled, server).isEmpty();
+                && (markers == null
+                        || !markers.areRows()
+                        || lossOfOwnCommit(pooled, server).isEmpty());
     }
 
     private @Nullable CounterRows read(Connection pooled, String on, @Nullable Long writer) throws SQLException {

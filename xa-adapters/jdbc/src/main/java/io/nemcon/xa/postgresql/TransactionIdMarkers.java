@@ -31,7 +31,7 @@ record TransactionIdMarkers(NewestCommit newestCommit) implements CommitMarkers 
     }
 
     @Override
-    public boolean canBeRemoved() {
+    public boolean areRows() {
         return false;
     }
 

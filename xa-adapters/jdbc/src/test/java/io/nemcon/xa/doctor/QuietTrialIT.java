@@ -19,6 +19,7 @@ import io.nemcon.xa.testkit.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -135,8 +136,9 @@ class QuietTrialIT {
             try (Connection connection = orders.getConnection();
                     Statement statement = connection.createStatement()) {
                 statement.execute("insert into account values (1)");
-                backend = Integer.toString(
-                        connection.unwrap(org.postgresql.PGConnection.class).getBackendPID());
+                ResultSet row = statement.executeQuery("select pg_backend_pid()");
+                row.next();
+                backend = row.getString(1);
             }
             transactions.suspend();
             transaction.branch("orders").prepare();

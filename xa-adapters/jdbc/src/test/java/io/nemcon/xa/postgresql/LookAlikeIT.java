@@ -162,6 +162,9 @@ class LookAlikeIT extends PostgresTest {
     /** On Windows the server accepts the setting, and goes on showing 0. */
     @Test
     void doctorPromisesNoShortTimeIfTheServerIgnoresTcpUserTimeout() throws SQLException {
+        String database = "look_alike_" + DATABASES.incrementAndGet();
+        TestPostgres.resetDatabase(database);
+        String url = TestPostgres.ownerUrl(database, TestPostgres.port());
         try (Connection connection = DriverManager.getConnection(url)) {
             assertThat(ServerTimeouts.check(connection, true).orElseThrow().words())
                     .contains("45 seconds");
