@@ -7,16 +7,10 @@ import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes sure that the work of a branch has the isolation level, the access mode and the snapshot that it needs. Thread-safe. */
+/** Makes sure that the work of a branch has the isolation level and the snapshot that it needs. Thread-safe. */
 final class IsolationCheck {
-
-    /** The drivers with which a read-only transaction can't write. Others take the mode as a hint. */
-    private static final Set<String> ENFORCE_READ_ONLY = Set.of("PostgreSQL JDBC Driver", "MySQL Connector/J");
-
-    private static final Set<String> WRITES = Set.of("insert", "update", "delete", "merge", "replace", "truncate");
 
     private final BranchId id;
     private final Connection connection;
@@ -42,30 +36,16 @@ final class IsolationCheck {
         this.snapshot = markers == null ? null : new SnapshotCheck(markers, connection);
     }
 
-    /** Refuses work that would read from a stale snapshot, or that does not fit the settings of its method. */
-    void beforeWork(SqlText text) throws SQLException {
+    /** Refuses work that would read from a stale snapshot, or that does not fit the isolation level of its method. */
+    void beforeWork(SqlText text, @Nullable BranchSettings method) throws SQLException {
         Optional<String> stale = snapshot == null ? Optional.empty() : snapshot.beforeStatement(text);
         if (stale.isPresent()) {
             SQLException refusal = new SQLException(stale.get(), "25000");
             context.setRollbackOnly(stale.get(), refusal);
             throw refusal;
         }
-        BranchSettings method = context.settingsOfMethod(id);
         if (method != null) {
             requireLevel(method.isolation(), text);
-        }
-        if (method != null && method.readOnly() && !text.onlyReads()) {
-            refuseWrite(text);
-        }
-    }
-
-    /** The transaction may write, so the database itself would not refuse the statement. */
-    private void refuseWrite(SqlText text) throws SQLException {
-        for (SqlText statement : text.statements()) {
-            if ((WRITES.contains(statement.firstWord()) || statement.isDefinition())
-                    && ENFORCE_READ_ONLY.contains(connection.getMetaData().getDriverName())) {
-                throw new SQLException("cannot execute " + statement.beginning() + " in a read-only method", "25006");
-            }
         }
     }
 

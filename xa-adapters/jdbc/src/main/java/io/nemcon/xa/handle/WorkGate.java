@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
@@ -308,13 +309,14 @@ public final class WorkGate {
 
     private @Nullable Object runInside(SqlText text, Work work) throws SQLException {
         session.require();
-        isolation.beforeWork(text);
+        BranchSettings method = context.settingsOfMethod(id);
+        isolation.beforeWork(text, method);
         risks.beforeChange(text);
         earlyEnd.beforeWork(text);
         Object result;
         try {
             listener.starting(text);
-            result = work.run();
+            result = ReadOnlyMethods.run(method, unfiltered(), text, work);
             listener.worked(text.onlyReads());
         } catch (SQLException e) {
             throw failed(text, e);

@@ -2,7 +2,6 @@ package io.nemcon.xa.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.HostedClient;
@@ -22,6 +21,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -205,14 +205,66 @@ class CalledServiceIT {
 
     @Test
     void aReadOnlyMethodCannotWriteIfItsDriverWouldRefuseThat() throws Exception {
-        BranchSettings readOnly = new BranchSettings(BranchSettings.DEFAULT_ISOLATION, true);
-        Throwable refusal = catchThrowable(() ->
-                call(begin(), Connection.TRANSACTION_READ_COMMITTED, () -> inMethod(readOnly, () -> update(WRITE))));
-        if (combination.name().matches("POSTGRES_.*|MYSQL_TWO_PHASE")) { // Undo mode uses MariaDB's driver.
-            assertThat(refusal).as("%s", combination).hasMessageContaining("in a read-only method");
-        } else {
-            assertThat(refusal).isNull();
+        if (!combination.name().matches("POSTGRES_.*|MYSQL_TWO_PHASE")) { // Undo mode uses MariaDB's driver.
+            callReadOnly(begin(), WRITE);
+            return;
         }
+        boolean isPostgres = combination.name().startsWith("POSTGRES");
+        if (isPostgres) {
+            try (Connection connection = database.connect()) {
+                ContractCase.execute(
+                        connection, "create function deposit() returns int language sql as '" + WRITE + " returning id'");
+            }
+        }
+        List<String> writes = isPostgres
+                ? List.of(
+                        WRITE,
+                        "with changed as (" + WRITE + " returning id) select id from changed",
+                        "select deposit()",
+                        "savepoint own; " + WRITE)
+                : List.of(WRITE, "with one as (select 1) " + WRITE);
+        for (String write : writes) {
+            assertThatThrownBy(() -> callReadOnly(begin(), write))
+                    .as(write)
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            refusal -> assertThat(refusal.getSQLState()).isEqualTo("25006"));
+            rollBack();
+        }
+    }
+
+    @Test
+    void aTransactionCanWriteAgainAfterItsReadOnlyMethod() throws Exception {
+        int before = committedBalance();
+        Order order = begin();
+        call(order, Connection.TRANSACTION_READ_COMMITTED, () -> update(WRITE));
+        callReadOnly(order, "select replace('a', 'a', 'b')");
+        assertThatThrownBy(() -> callReadOnly(order, () -> {
+                    try (PreparedStatement unbound =
+                            source.getConnection().prepareStatement("select replace('a', 'a', ?)")) {
+                        return unbound.execute();
+                    }
+                }))
+                .isInstanceOf(SQLException.class);
+        call(order, Connection.TRANSACTION_READ_COMMITTED, () -> update(WRITE));
+        callReadOnly(order, "select replace('a', 'a', 'b')");
+        commit(order);
+
+        await().until(() -> committedBalance() == before + 2);
+    }
+
+    private void callReadOnly(Order order, String sql) throws Exception {
+        callReadOnly(order, () -> {
+            try (Connection connection = source.getConnection();
+                    Statement statement = connection.createStatement()) {
+                return statement.execute(sql);
+            }
+        });
+    }
+
+    private void callReadOnly(Order order, Callable<?> work) throws Exception {
+        BranchSettings readOnly = new BranchSettings(BranchSettings.DEFAULT_ISOLATION, true);
+        call(order, Connection.TRANSACTION_READ_COMMITTED, () -> inMethod(readOnly, work));
     }
 
     @Test

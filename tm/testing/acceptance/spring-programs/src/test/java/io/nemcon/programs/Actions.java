@@ -29,8 +29,15 @@ final class Actions {
     private static final Set<Action> BY_JPA = EnumSet.range(JPA_FIND, JPA_OWN_COMMIT);
     private static final Set<Action> WITH_CALLBACKS =
             EnumSet.of(CALLBACKS, EVENT, BUFFERED_INSERT, THROW_BEFORE_COMMIT);
-    private static final Set<Action> UPDATES =
-            EnumSet.of(UPDATE, MYBATIS_UPDATE, MYBATIS_BATCH, CACHED_UPDATE, JPA_CHANGE, DUPLICATE_KEY);
+    private static final Set<Action> UPDATES = EnumSet.of(
+            UPDATE,
+            UPDATE_BY_FUNCTION,
+            UPDATE_IN_WITH,
+            MYBATIS_UPDATE,
+            MYBATIS_BATCH,
+            CACHED_UPDATE,
+            JPA_CHANGE,
+            DUPLICATE_KEY);
     private static final Set<Action> INSERTS = EnumSet.of(INSERT, JPA_PERSIST, JPA_OWN_COMMIT);
     private static final List<String> LEVELS =
             List.of("read uncommitted", "read committed", "repeatable read", "serializable");
@@ -222,6 +229,14 @@ final class Actions {
             case READ -> jdbc.queryForObject("select stamp from item where id = ?", int.class, work.row());
             case UPDATE ->
                 jdbc.update("update item set stamp = ?, version = version + 1 where id = ?", work.id(), work.row());
+            case UPDATE_BY_FUNCTION -> jdbc.queryForObject("select stamp_item(?, ?)", int.class, work.id(), work.row());
+            case UPDATE_IN_WITH ->
+                jdbc.queryForObject(
+                        "with changed as (update item set stamp = ?, version = version + 1 where id = ? returning id)"
+                                + " select id from changed",
+                        int.class,
+                        work.id(),
+                        work.row());
             case INSERT -> jdbc.update("insert into item (id, stamp) values (?, ?)", work.id(), work.id());
             case DUPLICATE_KEY -> jdbc.update("insert into item (id, stamp) values (?, ?)", work.row(), work.id());
             case SHOW_ISOLATION -> jdbc.queryForObject("show transaction_isolation", String.class);

@@ -43,6 +43,7 @@ final class Generator {
 
     private Program program() {
         mayUse(50, INSERT, SHOW_ISOLATION, SHOW_SPRINGS_STATE);
+        mayUse(20, UPDATE_BY_FUNCTION, UPDATE_IN_WITH);
         mayUse(40, CALLBACKS, EVENT, BUFFERED_INSERT);
         mayUse(25, MYBATIS_READ, MYBATIS_READ, MYBATIS_UPDATE, MYBATIS_BATCH);
         mayUse(stack.hasRouter() ? 0 : 20, CACHED_READ, CACHED_READ, CACHED_UPDATE, CACHED_UPDATE);

@@ -93,6 +93,9 @@ record Program(Stack stack, Entry entry, List<List<Step>> requests) {
     enum Action {
         READ,
         UPDATE,
+        /** The text of this one looks like a query. */
+        UPDATE_BY_FUNCTION,
+        UPDATE_IN_WITH,
         INSERT,
         SHOW_ISOLATION,
         SHOW_SPRINGS_STATE,

@@ -39,6 +39,8 @@ final class Site implements AutoCloseable {
             create table note (id int primary key, stamp int not null);
             create table tag (item int, name text);
             insert into tag select id, 'new' from generate_series(1, %d) id;
+            create function stamp_item(int, int) returns int language sql
+                as 'update item set stamp = $1, version = version + 1 where id = $2 returning id';
             create table scheduled_once (name varchar(100) primary key, last_due bigint not null)
             """.formatted(Generator.ROWS);
 
