@@ -138,8 +138,8 @@ public final class InnoDbWork implements WorkListener, ObservedWork {
     }
 
     private void requireNoNewTable(SqlText statement) throws SQLException {
-        boolean named = newTables.isReachedByWriting(statement.sql());
-        if (newTables.isReachedByCall(statement.sql()) || named && !statement.isPlainRead()) {
+        boolean named = newTables.isReachedByWriting(statement.tokens());
+        if (newTables.isReachedByCall(statement.tokens()) || named && !statement.isPlainRead()) {
             throw newTableRefusal();
         }
         if (named) {

@@ -130,7 +130,10 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
                 "create procedure anything (text_of text) begin set @s = text_of; prepare s from @s; execute s; end");
         NemconDataSource orders = open("orders");
 
-        assertThat(undo(voted(orders, "insert into item values (1)", "select * from Later join shelf")))
+        assertThat(undo(voted(
+                        orders,
+                        "insert /* not Later */ into item values (length('Later'))",
+                        "select * from Later join shelf")))
                 .isEqualTo(State.UNDONE);
         for (String sql : List.of(
                 "insert into Later values (2, null)",

@@ -1,9 +1,12 @@
 package io.nemcon.xa.innodb.undo.install;
 
 import io.nemcon.xa.innodb.undo.sql.SqlTemplate;
+import io.nemcon.xa.text.Tokens;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Recognizes the statements that could write to tables which were created after the installation. No trigger refuses a
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NewTables {
 
-    public static final NewTables NONE = new NewTables("", null, null);
+    public static final NewTables NONE = new NewTables("", Set.of(), Set.of());
 
     /**
      * Lists the names, separated by bars: those to which no branch may write, and those that it may not use at all.
@@ -32,16 +35,16 @@ public final class NewTables {
                     .with("triggerMentions", mentions("ACTION_STATEMENT", "any_name"))
                     .text());
 
-    /** A digit may precede a name, as in a comment that is executed from some version on. */
+    /** For the server's search in definitions. A digit may precede a name, as in a comment that is executed from some version on. */
     private static final String BEFORE_NAME = "(?i)(?<![a-z_])(";
 
     private static final String AFTER_NAME = ")(?![a-z0-9_])";
 
     private final String tables;
-    private final @Nullable Pattern written;
-    private final @Nullable Pattern called;
+    private final Set<String> written;
+    private final Set<String> called;
 
-    private NewTables(String tables, @Nullable Pattern written, @Nullable Pattern called) {
+    private NewTables(String tables, Set<String> written, Set<String> called) {
         this.tables = tables;
         this.written = written;
         this.called = called;
@@ -53,10 +56,11 @@ public final class NewTables {
      * @param called its second list
      */
     public static NewTables of(String tables, String written, String called) {
-        return new NewTables(
-                tables,
-                Pattern.compile(BEFORE_NAME + written + AFTER_NAME),
-                Pattern.compile(BEFORE_NAME + called + AFTER_NAME));
+        return new NewTables(tables, namesIn(written), namesIn(called));
+    }
+
+    private static Set<String> namesIn(String list) {
+        return Set.copyOf(List.of(list.toLowerCase(Locale.ROOT).split("\\|")));
     }
 
     /** A definition that the owner of the undo log may not read counts as mentioning everything. */
@@ -71,12 +75,17 @@ public final class NewTables {
     }
 
     /** Whether the statement could reach a new table if it writes. */
-    public boolean isReachedByWriting(String sql) {
-        return written != null && written.matcher(sql).find();
+    public boolean isReachedByWriting(Tokens statement) {
+        return hasAny(statement, written);
     }
 
     /** Whether the statement could write to a new table even if it looks like a read. */
-    public boolean isReachedByCall(String sql) {
-        return called != null && called.matcher(sql).find();
+    public boolean isReachedByCall(Tokens statement) {
+        return hasAny(statement, called);
+    }
+
+    private static boolean hasAny(Tokens statement, Set<String> names) {
+        return !names.isEmpty()
+                && IntStream.range(0, statement.size()).anyMatch(at -> names.contains(statement.lowerCaseName(at)));
     }
 }
