@@ -151,6 +151,7 @@ public class BranchStateMachine implements Branch {
             }
             witness = voted.get();
             phase = Phase.PREPARED;
+            connection.onPrepared();
             if (visibleOncePrepared()) {
                 committedOnOwnConnection(witness);
             }

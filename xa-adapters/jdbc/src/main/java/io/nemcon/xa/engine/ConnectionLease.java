@@ -20,6 +20,9 @@ public interface ConnectionLease {
     /** Refuses new statements of the application from now on. */
     void seal();
 
+    /** Called when the branch is prepared, after which a loss of the connection does not concern its work. */
+    default void onPrepared() {}
+
     /** Whether no statement of the application is running. */
     boolean isIdle();
 

@@ -64,6 +64,11 @@ final class BranchConnection implements ConnectionLease {
     }
 
     @Override
+    public void onPrepared() {
+        borrowed.beforeDiscarding(() -> {});
+    }
+
+    @Override
     public boolean isIdle() {
         return gate.running().isIdle();
     }

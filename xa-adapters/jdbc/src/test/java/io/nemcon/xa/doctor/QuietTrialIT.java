@@ -19,7 +19,6 @@ import io.nemcon.xa.testkit.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -136,9 +135,8 @@ class QuietTrialIT {
             try (Connection connection = orders.getConnection();
                     Statement statement = connection.createStatement()) {
                 statement.execute("insert into account values (1)");
-                ResultSet row = statement.executeQuery("select pg_backend_pid()");
-                row.next();
-                backend = row.getString(1);
+                backend = Integer.toString(
+                        connection.unwrap(org.postgresql.PGConnection.class).getBackendPID());
             }
             transactions.suspend();
             transaction.branch("orders").prepare();
