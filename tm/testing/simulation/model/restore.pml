@@ -7,6 +7,8 @@
  *
  * With FAILOVER a standby may also take over that lacks only the commit of a prepared branch, while the application lives.
  *
+ * With GOESON the operator has chosen in advance that the first database is not suspended: its held branches are released.
+ *
  * Asserted:
  *   - Recovery makes no half transaction: if both databases are restored, an agent commits a branch that a restore has
  *     brought back only if the other branch is committed or prepared as well.
@@ -26,7 +28,8 @@
  *   DEADOWNER    A finished branch is committed again only if its owner lives, and the check finds no loss.
  *   HOLDSABORTS  Aborted branches are rolled back at once.
  *
- * A limit, which is expected to fail:
+ * Limits, which are expected to fail:
+ *   GOESONBOTH   With GOESON, both databases are restored although that choice says that only one loses commits.
  *   MISSED       The restore is not noticed, and the branch is not recorded as finished. Nothing then distinguishes it
  *                from a crash; the other branch, which is unfinished too, is reported as lost.
  */
@@ -54,6 +57,12 @@ bool unscanned[2];  /* and no agent has reported a complete scan since */
 #define VOUCHED (!incident[i])
 #else
 #define VOUCHED (!stopped)
+#endif
+
+#ifdef GOESON
+#define SUSPENDS(i) (i != 0)
+#else
+#define SUSPENDS(i) true
 #endif
 
 #define ALLRESTORED (restored[0] && (restored[1] || !both))
@@ -108,7 +117,8 @@ active proctype Application() {
 inline open(i) {
     assert(restored[i] || (failedOver && stopped));
     if
-    :: !incident[i] -> incident[i] = true; scope[i] = NOSCOPE; released[i] = false; unreviewed[i] = false;
+    :: !SUSPENDS(i) -> released[i] = true; unreviewed[i] = false; unscanned[i] = false
+    :: SUSPENDS(i) && !incident[i] -> incident[i] = true; scope[i] = NOSCOPE; released[i] = false; unreviewed[i] = false;
         unscanned[i] = false
     :: else
     fi
@@ -206,7 +216,7 @@ inline act(i) {
         :: db[1 - i] == COMMITTED || db[1 - i] == PREPARED -> resolved = true
         :: else -> outcome = ABORTED
         fi
-    :: incident[i] && !held[i] && CLOSES(i) ->
+    :: incident[i] && (!held[i] || resolved || outcome != COMMITTED) && CLOSES(i) -> /* no agent is waited for */
         incident[i] = false;
 #ifndef BUG_CLOSEFREES
         unreviewed[i] = scope[i] != ONLY;
@@ -217,7 +227,9 @@ inline act(i) {
 
 active proctype Operator() {
     if
+#if !defined(GOESON) || defined(GOESONBOTH)
     :: both = true
+#endif
     :: skip
     fi;
 end:

@@ -14,6 +14,7 @@
  *
  * MODES (one of them)
  *   SYNC        a synchronous standby: waits for it are cancelled, the primary restarts, the standby is promoted
+ *   SECOND      with SYNC: the server has a second standby, which may lag, and that one is promoted
  *   ASYNC       an asynchronous standby is promoted, on a new timeline, without any suffix of the commits
  *   RESTORE     a backup is restored on the same timeline; a loss is not counted if the group hears of none of the lost commits
  *   DROP        the table of decisions is dropped and created again while the server runs
@@ -60,7 +61,7 @@ typedef Contents {
   bit work;                    /* the application's changes */
   bit past                     /* the next transaction id is above the id of the deciding transaction */
 }
-Contents db, copy;
+Contents db, copy, far;        /* far is the second standby */
 #define ASSIGN(to, from) to.row=from.row; to.session=from.session; to.work=from.work; to.past=from.past
 #define LAGS (copy.row!=db.row || copy.session!=db.session || copy.work!=db.work || copy.past!=db.past)
 
@@ -85,7 +86,7 @@ bit made, opened, broughtBack, excused, disturbed, checked;
 #define LOST     (made && !db.work)
 #define UNLOCKED (deciding!=HELD && deciding!=WAITING)
 
-#if defined(SYNC) && !defined(BUG_SUSPECTSSYNC)
+#if defined(SYNC) && !defined(BUG_SUSPECTSSYNC) && (!defined(SECOND) || defined(BUG_TRUSTSSYNC))
 #define SUSPECT 0
 #else
 #define SUSPECT (ended && !reported && promoted && !timelineAccepted)
@@ -204,6 +205,9 @@ end: do
 #ifndef DROP
   :: atomic { LAGS -> ASSIGN(copy, db) }                                   /* replication, or a backup */
 #endif
+#ifdef SECOND
+  :: atomic { !promoted && (far.row!=db.row || far.work!=db.work || far.past!=db.past) -> ASSIGN(far, db) }
+#endif
 #ifdef OTHERS
   :: atomic { LOST && !db.past -> db.past=1 }
 #else
@@ -226,7 +230,11 @@ proctype Faults() {
 #ifdef DROP
   :: atomic { UNLOCKED -> db.row=NOROW; db.session=NOROW; disturbed=1 }
 #else
-  :: atomic { ASSIGN(db, copy); disturbed=(deciding!=IDLE && db.session!=COMPLETE); restart();
+  :: atomic {
+#ifdef SECOND
+       ASSIGN(copy, far);
+#endif
+       ASSIGN(db, copy); disturbed=(deciding!=IDLE && db.session!=COMPLETE); restart();
 #ifndef RESTORE
        promoted=1
 #endif
@@ -347,7 +355,7 @@ proctype Quiet() {
   timeout -> atomic {
     assert(ATOMIC && TRUTHFUL || opened || NOTCOUNTED);
     assert(ATOMIC && TRUTHFUL || !broughtBack || excused);
-#if defined(SYNC) || defined(DROP)
+#if defined(SYNC) && !defined(SECOND) || defined(DROP)
     assert(!opened);
 #elif defined(RESTORE) || defined(EXACT)
     assert(!opened || LOST || broughtBack);
@@ -382,7 +390,7 @@ proctype Quiet() {
 init { atomic {
   db.session=COMPLETE;
 #if defined(SYNC) || defined(DROP)
-  copy.session=COMPLETE;
+  copy.session=COMPLETE; far.session=COMPLETE;
 #endif
 #ifndef DROP
   if :: followed=1 :: skip fi;
