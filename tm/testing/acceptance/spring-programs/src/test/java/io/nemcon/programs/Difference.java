@@ -61,6 +61,11 @@ enum Difference {
             "A method of a joined manager suspends the transaction, and uses the database of the outer manager",
             "That work belongs to the outer transaction",
             "It is refused, unless the outer transaction is read-only"),
+    SUSPENDED_VIEW(
+            Effect.OTHER,
+            "With open-in-view, a `NOT_SUPPORTED` method of a joined manager uses JPA inside a method of another manager",
+            "The entity manager begins a transaction that ends with the outer method",
+            "The whole shared transaction is suspended, so `persist` and `flush` throw"),
     TIMEOUT(
             Effect.REFUSED,
             "A method exceeds its timeout, or that of the shared transaction",

@@ -184,6 +184,10 @@ final class Transactions {
     Difference ofUse(int database, boolean byJpa, boolean isPlainQuery) {
         Local local = local(database);
         Shared shared = place.shared();
+        boolean enlistsView = byJpa
+                && local == null
+                && program.entry().hasView()
+                && !place.locals().isEmpty();
         if (local != null && local.shared != shared) {
             return Difference.SUSPENDED_MANAGER;
         } else if (enlistedViews.contains(database)) {
@@ -191,14 +195,11 @@ final class Transactions {
         } else if (program.stack().hasRouter() && isSwitched(local, database, byJpa)) {
             return Difference.ROUTING;
         } else if (shared == null) {
-            return null;
+            return enlistsView ? Difference.SUSPENDED_VIEW : null;
         } else if (local == null && shared.first != null && !hasDefaults(shared.first.method)) {
             return Difference.OUTSIDE_OF_METHODS;
         }
-        if (byJpa
-                && local == null
-                && program.entry().hasView()
-                && !place.locals().isEmpty()) {
+        if (enlistsView) {
             enlistedViews.add(database);
             shared.hasCommittedPart = true;
         }
