@@ -405,15 +405,15 @@ public final class Decisions implements AutoCloseable {
         boolean lostRows = row == null
                 ? highest.get() > 0
                 : stored.suspicion(state.timeline()).isPresent();
-        String record = new SessionRecord(
-                        Math.max(lostRows ? highest.get() : 0, stored.after()),
-                        state.timeline(),
-                        state.synchronousReplication())
-                .text();
+        long after = Math.max(lostRows ? highest.get() : 0, stored.after());
+        String record = new SessionRecord(after, state.timeline(), state.synchronousReplication()).text();
         if (rows.hasDetailsColumn()) {
             Gtrid activity = DecisionRows.keyInSameSession(gtrid, DecisionRows.ACTIVE_SESSION_ROW_SEQUENCE);
             rows.replaceSessionRow(key, DecisionRows.SESSION_ROW, record, row);
-            rows.replaceSessionRow(activity, DecisionRows.ACTIVE_SESSION_ROW, record, rows.find(activity));
+            // While this process lives, it notices if a standby that was not synchronous has lost its commits.
+            boolean losesNone = state.standbys() == ServerState.Standbys.ALL_SYNCHRONOUS;
+            String ifKilled = new SessionRecord(after, state.timeline(), losesNone).text();
+            rows.replaceSessionRow(activity, DecisionRows.ACTIVE_SESSION_ROW, ifKilled, rows.find(activity));
         } else if (!lostRows) { // a row without details would claim to cover all transactions
             rows.replaceSessionRow(key, DecisionRows.SESSION_ROW, record, row);
         }

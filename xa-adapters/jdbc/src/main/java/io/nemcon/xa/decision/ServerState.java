@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param incarnation identifies the server's run from one start to the next. A restore or a failover changes it
  * @param timeline identifies the server's history. A promotion or a point-in-time recovery begins another one
- * @param synchronousReplication whether a commit is acknowledged only when a standby has it, so that a failover loses
- *     none
+ * @param standbys which of them a commit waits for
  * @param decisionTableId identifies the decision table, and changes when the table is dropped and recreated
  * @param unsuitableReason why last resource commit on this server is not known to be as safe as the coordinator's log;
  *     empty if it is safe
@@ -20,21 +19,34 @@ import org.jspecify.annotations.Nullable;
 public record ServerState(
         String incarnation,
         String timeline,
-        boolean synchronousReplication,
+        Standbys standbys,
         String decisionTableId,
         String unsuitableReason,
         String riskDescription,
         @Nullable RiskKind risk) {
 
+    /** The standbys that have every acknowledged commit. */
+    public enum Standbys {
+        NONE_SYNCHRONOUS,
+        /** A failover loses no commit only if the right standby takes over. */
+        SOME_SYNCHRONOUS,
+        ALL_SYNCHRONOUS
+    }
+
     /** A state without a known risk. */
     public ServerState(
             String incarnation,
             String timeline,
-            boolean synchronousReplication,
+            Standbys standbys,
             String decisionTableId,
             String unsuitableReason,
             String riskDescription) {
-        this(incarnation, timeline, synchronousReplication, decisionTableId, unsuitableReason, riskDescription, null);
+        this(incarnation, timeline, standbys, decisionTableId, unsuitableReason, riskDescription, null);
+    }
+
+    /** Whether a commit is acknowledged only when a standby has it. */
+    public boolean synchronousReplication() {
+        return standbys != Standbys.NONE_SYNCHRONOUS;
     }
 
     /** The risk of a database in which commits are not counted, because it has several primaries. */
@@ -64,12 +76,18 @@ public record ServerState(
 
     /** Returns the state of a database for which only the server's incarnation is known. */
     public static ServerState ofIncarnation(String incarnation, String riskDescription) {
-        return new ServerState(incarnation, "", false, "", REASON_NOT_POSTGRESQL, riskDescription);
+        return new ServerState(incarnation, "", Standbys.NONE_SYNCHRONOUS, "", REASON_NOT_POSTGRESQL, riskDescription);
     }
 
     /** Returns the state of a database that is known not to force its commits to disk. */
     public static ServerState ofUnforcedCommits(String incarnation, String riskDescription) {
         return new ServerState(
-                incarnation, "", false, "", REASON_NOT_POSTGRESQL, riskDescription, RiskKind.UNFORCED_COMMITS);
+                incarnation,
+                "",
+                Standbys.NONE_SYNCHRONOUS,
+                "",
+                REASON_NOT_POSTGRESQL,
+                riskDescription,
+                RiskKind.UNFORCED_COMMITS);
     }
 }

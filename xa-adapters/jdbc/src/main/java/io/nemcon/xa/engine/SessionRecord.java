@@ -41,6 +41,6 @@ public record SessionRecord(long after, String timeline, boolean synchronous) {
         return timeline.isEmpty() || synchronous || timeline.equals(now)
                 ? Optional.empty()
                 : Optional.of("the server has changed from timeline " + timeline + " to " + now
-                        + " without a synchronous standby");
+                        + ", and the standby that took over may not have been synchronous");
     }
 }

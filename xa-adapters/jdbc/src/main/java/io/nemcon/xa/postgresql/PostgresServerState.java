@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.decision.ServerState;
+import io.nemcon.xa.decision.ServerState.Standbys;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,6 +10,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -34,11 +37,12 @@ final class PostgresServerState {
             + PostgresTimelines.TIMELINE + " as timeline, (" + PostgresDecisionTable.OID + ")::text as decisions,"
             + " pg_catalog.pg_backend_pid() as pid,"
             + " pg_catalog.current_setting('synchronous_standby_names') <> '' as synchronous,"
+            + " pg_catalog.current_setting('synchronous_standby_names') as standby_names,"
+            + " (select count(*) from pg_catalog.pg_replication_slots where slot_type = 'physical') + (select count(*) from"
+            + " pg_catalog.pg_stat_replication r where not exists (select from pg_catalog.pg_replication_slots s"
+            + " where s.active_pid = r.pid)) as standbys,"
             + " pg_catalog.current_setting('fsync') = 'on' as forced,"
             + " pg_catalog.current_setting('archive_mode') <> 'off' as archived,"
-            + " exists (select from pg_catalog.pg_replication_slots where slot_type = 'physical') or exists (select from"
-            + " pg_catalog.pg_stat_replication r where not exists (select from pg_catalog.pg_replication_slots s"
-            + " where s.active_pid = r.pid)) as streamed,"
             + " (select min(rolname::text) from pg_catalog.pg_roles where rolreplication and rolcanlogin and oid <> "
             + BOOTSTRAP_SUPERUSER + ") as replicator,"
             + " (select min(rolname::text) from pg_catalog.pg_roles where rolname in (" + PROVIDER_ROLES
@@ -46,6 +50,10 @@ final class PostgresServerState {
             + " exists (select from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace"
             + " where n.nspname = 'nemcon' and c.relname = 'redo' and pg_catalog.has_schema_privilege(n.oid, 'usage')"
             + " and pg_catalog.has_table_privilege(c.oid, 'select')) as redo_table";
+
+    /** The form of {@code synchronous_standby_names} with a number. A plain list stands for the number 1. */
+    private static final Pattern NUMBERED_LIST =
+            Pattern.compile("\\s*(?:first|any)?\\s*(\\d{1,9})\\s*\\(.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private PostgresServerState() {}
 
@@ -61,7 +69,7 @@ final class PostgresServerState {
             return new ServerState(
                     row.getString("run"),
                     Objects.toString(row.getString("timeline"), ""),
-                    row.getBoolean("synchronous"),
+                    standbys(row.getString("standby_names"), row.getInt("standbys")),
                     Objects.toString(row.getString("decisions"), ""),
                     unsuitable(row, redo, listed, byAdapter && isPooled(connection, row.getInt("pid"))),
                     weakness(row, redo, listed),
@@ -72,14 +80,29 @@ final class PostgresServerState {
                 throw e;
             }
             // a function is missing or forbidden, as on servers that only speak PostgreSQL's protocol
-            return new ServerState("", "", false, "", ServerState.REASON_UNREADABLE, "");
+            return new ServerState("", "", Standbys.NONE_SYNCHRONOUS, "", ServerState.REASON_UNREADABLE, "");
         }
+    }
+
+    /**
+     * Only privileged roles see which standby is synchronous, so this compares numbers.
+     *
+     * @param visible the standbys that are connected or have a slot
+     */
+    static Standbys standbys(String names, int visible) {
+        if (names.isEmpty()) {
+            return Standbys.NONE_SYNCHRONOUS;
+        }
+        Matcher numbered = NUMBERED_LIST.matcher(names);
+        int awaited = numbered.matches() ? Integer.parseInt(numbered.group(1)) : 1;
+        long listed = 1 + names.chars().filter(character -> character == ',').count();
+        return Math.max(visible, listed) > awaited ? Standbys.SOME_SYNCHRONOUS : Standbys.ALL_SYNCHRONOUS;
     }
 
     private static String unsuitable(ResultSet row, boolean redo, boolean listed, boolean pooled) throws SQLException {
         if (row.getBoolean("synchronous")) {
             return "it has a synchronous standby (synchronous_standby_names)";
-        } else if (row.getBoolean("streamed")) {
+        } else if (row.getInt("standbys") > 0) {
             return ServerState.REASON_HAS_STANDBY;
         } else if (row.getString("replicator") != null) {
             return ServerState.REASON_MAY_HAVE_STANDBY + ": role " + row.getString("replicator") + " may replicate it";
@@ -125,7 +148,7 @@ final class PostgresServerState {
 
     private static boolean hasAsynchronousCopy(ResultSet row, boolean listed) throws SQLException {
         boolean copied = listed
-                || row.getBoolean("streamed")
+                || row.getInt("standbys") > 0
                 || row.getString("replicator") != null
                 || row.getString("provider") != null
                 || row.getBoolean("archived");

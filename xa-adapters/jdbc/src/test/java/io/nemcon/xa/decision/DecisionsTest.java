@@ -42,7 +42,15 @@ class DecisionsTest {
 
         @Override
         protected ServerState queryServerState(Connection connection) {
-            return new ServerState("run", timeline, synchronousReplication, "", unsuitableReason, "");
+            return new ServerState(
+                    "run",
+                    timeline,
+                    synchronousReplication
+                            ? ServerState.Standbys.ALL_SYNCHRONOUS
+                            : ServerState.Standbys.NONE_SYNCHRONOUS,
+                    "",
+                    unsuitableReason,
+                    "");
         }
 
         @Override
