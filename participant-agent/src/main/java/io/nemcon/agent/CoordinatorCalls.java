@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a recovery agent's requests and queries to the coordinator group, and waits for each response with a timeout.
@@ -72,6 +73,19 @@ final class CoordinatorCalls {
 
     <A extends Answer> A query(Query query, Class<A> type) throws GroupUnreachableException, InterruptedException {
         return type.cast(await(port.query(query)));
+    }
+
+    /** Returns null if the group refuses the query, as nodes of a release that does not know it do. */
+    @Nullable
+    Answer queryIfKnown(Query query) throws GroupUnreachableException, InterruptedException {
+        try {
+            return query(query, Answer.class);
+        } catch (GroupUnreachableException failed) {
+            if (isRefusal(failed)) {
+                return null;
+            }
+            throw failed;
+        }
     }
 
     /**

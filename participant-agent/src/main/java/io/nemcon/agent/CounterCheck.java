@@ -5,9 +5,11 @@ import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
+import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.DeciderQuery;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +85,29 @@ final class CounterCheck<X extends Exception> {
             loss = compare(reader);
         }
         return loss == null ? "" : loss.evidence();
+    }
+
+    /** Returns the end of a loss's evidence, which says up to when the database has all commits; empty if that is unknown. */
+    String describeCompleteness() throws X, GroupUnreachableException, InterruptedException {
+        CounterRows rows = reader == null ? null : reader.readCounters();
+        if (rows == null) {
+            return "";
+        }
+        OwnStep step = own == null ? null : own.lastStep();
+        List<Long> losers = queryCounters().stream()
+                .filter(one -> rows.stepsOf(one) < one.steps())
+                .map(Counter::writer)
+                .toList();
+        long untilMs = rows.completeUntilMs(
+                losers.isEmpty() && step != null ? List.of(step.counter().writer()) : losers);
+        return untilMs == 0 ? "" : IncidentInfo.COMPLETE_UNTIL + Instant.ofEpochMilli(untilMs);
+    }
+
+    /** Called when a loss has been reported, so that it is not reported again. */
+    void lossIsKnown() {
+        if (own != null) {
+            own.lossIsKnown();
+        }
     }
 
     /** @param mayBeRepeated whether nothing is missing but the last steps of other processes that still run */

@@ -125,4 +125,12 @@ public interface Position<X extends Exception> {
      * Called once the coordinator's ledger accepts commit markers that include a timeline, which it does from then on.
      */
     default void timelinesTaken() {}
+
+    /** Whether this database's commit markers would have log positions if the coordinator took them. */
+    default boolean wantsPositions() {
+        return false;
+    }
+
+    /** Called if it {@link #wantsPositions}, and the coordinator takes them. */
+    default void positionsTaken() {}
 }

@@ -321,7 +321,21 @@ final class RecoveryRound {
                 && step.commitMarker().number() > 0
                 && !step.commitMarker().isUndo();
         Testimony status = mayBeReused ? Testimony.UNKNOWN : resource.ask(step.branch(), markerWithTimeline(step));
+        if (status == Testimony.UNKNOWN && step.commitMarker().number() > 0) {
+            status = askWithPosition(step.branch());
+        }
         return protocol.onCommitMarkerStatus(step.branch(), status);
+    }
+
+    /** After a failover a transaction's number proves something only together with its position in the log. */
+    private Testimony askWithPosition(BranchId branch)
+            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
+        Query question = new Query.RestoreQuery.Marker(resource.name(), branch.gtrid(), branch.number());
+        return !databaseRestored
+                        && coordinator.queryIfKnown(question) instanceof Answer.Marker(Witness whole)
+                        && !whole.equals(whole.withoutPosition())
+                ? resource.ask(branch, whole)
+                : Testimony.UNKNOWN;
     }
 
     /** Checks the markers of this step and the following ones together. Returns the branches that have committed. */

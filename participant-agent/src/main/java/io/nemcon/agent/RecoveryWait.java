@@ -73,7 +73,7 @@ final class RecoveryWait {
             if (incident.resource().equals(resource) && incident.kind() == IncidentKind.LOST_BRANCH) {
                 lost.add(incident.branch());
             }
-            restored |= incident.resource().equals(resource) && incident.kind() == IncidentKind.RESOURCE_SET_BACK;
+            restored |= incident.resource().equals(resource) && incident.suspends();
         }
         List<Answer.UnfinishedBranch> unfinished =
                 coordinator.queryUnfinished(resource).branches();

@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderQuery;
 import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;
@@ -41,6 +42,8 @@ final class RestoreDetector {
 
     /** How long new work waits at most for other databases to report their last resource commits. */
     static final Duration COMMIT_REPORTS_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final int REPORTS_MAX = 2;
 
     private final AgentPort port;
     private final CoordinatorCalls coordinator;
@@ -91,6 +94,20 @@ final class RestoreDetector {
     <X extends Exception> Finding checkResource(
             ResourceName resource, Position<X> position, PrimaryCheck<X> primary, CounterCheck<X> counters)
             throws X, GroupUnreachableException, InterruptedException {
+        Finding found = check(resource, position, primary, counters);
+        // The coordinator accepts a loss at once if an operator has chosen that. Each report ends one kind of evidence.
+        for (int left = REPORTS_MAX; left > 0 && !found.suspensionReason().isEmpty(); left--) {
+            if (findOpenRestoreIncident(resource) != 0) {
+                break;
+            }
+            found = check(resource, position, primary, counters);
+        }
+        return found;
+    }
+
+    private <X extends Exception> Finding check(
+            ResourceName resource, Position<X> position, PrimaryCheck<X> primary, CounterCheck<X> counters)
+            throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // No other process uses an embedded ledger, so a different database under this name does no harm.
             String unnumberedMismatch = embedded
@@ -112,13 +129,18 @@ final class RestoreDetector {
         if (standing.incident() == 0 && (sameIdentity ? !aboveHighWaterMark : mismatch.isUnrelated())) {
             long endedBelow = counters.endedBelowOfCopy(sameIdentity);
             if (acceptMove(resource, standing.mark(), endedBelow, position, primary)) {
-                return checkResource(resource, position, primary, counters);
+                return check(resource, position, primary, counters);
             }
         }
         if (!mismatch.reason().isEmpty()) {
             return mismatch.isUnrelated() && position.goesOnAsStranger(mismatch.reason())
                     ? Finding.OK
                     : new Finding(mismatch.reason(), "");
+        }
+        if (position.wantsPositions()
+                && coordinator.queryIfKnown(new RestoreQuery.OnLoss(resource)) instanceof Answer.OnLoss known
+                && known.takesPositions()) {
+            position.positionsTaken();
         }
         long incident = standing.incident();
         boolean ok = incident == 0;
@@ -127,7 +149,7 @@ final class RestoreDetector {
                     ? findLostCommitEvidence(resource, position, counters)
                     : describeMissingTransactions(number, standing.mark());
             ok = evidence.isEmpty();
-            incident = ok ? 0 : openRestoreIncident(resource, evidence);
+            incident = ok ? 0 : openRestoreIncident(resource, evidence, counters);
         }
         boolean admitted = serverIncarnation != 0;
         if (admitted) {
@@ -187,7 +209,7 @@ final class RestoreDetector {
             String evidence = findLostCommitEvidence(resource, position, counters);
             incident = evidence.isEmpty()
                     ? findIncidentOpenedMeanwhile(resource)
-                    : openRestoreIncident(resource, evidence);
+                    : openRestoreIncident(resource, evidence, counters);
             if (evidence.isEmpty() && incident == 0) {
                 return Finding.OK;
             }
@@ -351,16 +373,19 @@ final class RestoreDetector {
         String remedy = ledgerFolder.isEmpty()
                 ? "stop the processes that use " + resource + ", and remove it: nemcon resource remove " + resource
                         + " --reason \"...\""
-                : "start the application without this data source, and remove the resource with"
-                        + " nemcon.incidents().removeResource or /actuator/nemconincidents. Only if all databases of this"
-                        + " application were created anew, as in tests, stop it and delete the folder of its ledger, "
-                        + ledgerFolder;
+                : "stop the application, and remove the resource: nemcon resource remove " + resource + onLedger()
+                        + ". If all its databases were created anew, as in development, run instead: nemcon resource"
+                        + " remove --all --settled" + onLedger();
         return "resource " + resource + ": this is " + database
                 + ", but the group knows another database by that name, "
                 + other.known() + " (registered by '" + other.by()
                 + "'); correct the URL, or give this one a resource name of its own. If it replaces the other one"
                 + " permanently, "
                 + remedy;
+    }
+
+    private String onLedger() {
+        return " --ledger '" + ledgerFolder.replace("'", "'\\''") + "' --reason \"...\"";
     }
 
     private static String describeMissingTransactions(long number, long mark) {
@@ -372,19 +397,27 @@ final class RestoreDetector {
     }
 
     /** Returns the number of the incident; 0 if the coordinator has opened none. */
-    private long openRestoreIncident(ResourceName resource, String evidence)
-            throws GroupUnreachableException, InterruptedException {
-        Result result = coordinator.request(
-                SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
-        return result instanceof Result.IncidentOpened opened ? opened.incident() : 0;
+    private <X extends Exception> long openRestoreIncident(
+            ResourceName resource, String evidence, CounterCheck<X> counters)
+            throws X, GroupUnreachableException, InterruptedException {
+        Result result = coordinator.request(SessionCommand.OpenIncident.of(
+                IncidentKind.RESOURCE_SET_BACK, resource, "", evidence + counters.describeCompleteness()));
+        if (result instanceof Result.IncidentOpened opened) {
+            counters.lossIsKnown();
+            return opened.incident();
+        }
+        return 0;
     }
 
     private String describeSuspension(ResourceName resource, long incident) {
-        String remedy = "it takes no new transactions until an operator closes the incident ("
-                + (embedded
-                        ? "nemcon.incidents().open() says how, and so does /actuator/nemconincidents in Spring Boot"
-                        : "nemcon incident show " + incident)
-                + ")";
+        String resume = "nemcon incident resume " + incident;
+        String remedy = "it takes no new transactions until an operator accepts the loss"
+                + (!embedded
+                        ? ": " + resume + " --reason \"...\""
+                        : ledgerFolder.isEmpty()
+                                ? " with nemcon.incidents()"
+                                : " with nemcon.incidents(), or stops the application and runs: " + resume
+                                        + onLedger());
         return "resource " + resource + " is suspended by incident " + incident
                 + ": its database was restored to an earlier state, for example from a backup or by a failover; "
                 + remedy;

@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.LimitedXaCalls;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Witness;
@@ -8,6 +9,7 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -28,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * enlisted.
  *
  * <p>It has no commit markers. If a branch that had to commit is no longer listed, and the resource has not
- * acknowledged a commit by this agent, an incident is opened, because nothing proves the branch's outcome.
+ * acknowledged a commit by this agent, an incident is opened, because nothing proves the branch's outcome. The exception is
+ * a message broker that has not restarted since the prepare, and so cannot have lost the branch.
  *
  * <p>An error code alone proves nothing: the driver's message is passed on, and the next scan shows the branch's state.
  * The exception is heuristic completion (XA_HEUR*, XA 3.3): the resource keeps listing such a branch until {@code
@@ -40,6 +43,11 @@ public final class XaRecoverableResource implements RecoverableResource {
     public interface XaSession extends AutoCloseable {
 
         XAResource resource() throws SQLException;
+
+        /** For Nemcon's JMS adapter: whether the broker is still in the run that {@link Witness#brokerRun} names. */
+        default boolean isInRun(String run) throws SQLException {
+            return false;
+        }
 
         @Override
         void close() throws SQLException;
@@ -97,25 +105,48 @@ public final class XaRecoverableResource implements RecoverableResource {
     }
 
     /**
-     * Recovers the database of this XA data source. Its connections get a network timeout of 30 seconds, if the driver
-     * supports one and none is set.
+     * Recovers the database of this XA data source. An XA call that is not answered within 30 seconds fails, and its
+     * connection is replaced.
      */
     public static XaRecoverableResource of(String name, XADataSource dataSource) {
+        return of(name, dataSource, Duration.ofMillis(NETWORK_TIMEOUT_MS));
+    }
+
+    static XaRecoverableResource of(String name, XADataSource dataSource, Duration limit) {
         return new XaRecoverableResource(name, () -> {
             XAConnection connection = dataSource.getXAConnection();
             applyNetworkTimeout(connection);
-            return new XaSession() {
-                @Override
-                public XAResource resource() throws SQLException {
-                    return connection.getXAResource();
-                }
-
-                @Override
-                public void close() throws SQLException {
-                    connection.close();
-                }
-            };
+            return new DatabaseSession(connection, limit);
         });
+    }
+
+    private static final class DatabaseSession implements XaSession {
+
+        private final XAConnection connection;
+        private final Duration limit;
+        private @Nullable LimitedXaCalls calls;
+
+        DatabaseSession(XAConnection connection, Duration limit) {
+            this.connection = connection;
+            this.limit = limit;
+        }
+
+        @Override
+        public XAResource resource() throws SQLException {
+            if (calls == null) {
+                calls = new LimitedXaCalls(connection.getXAResource(), limit);
+            }
+            return calls.asResource();
+        }
+
+        @Override
+        public void close() throws SQLException {
+            if (calls == null) {
+                connection.close();
+            } else {
+                calls.close(connection);
+            }
+        }
     }
 
     /**
@@ -285,8 +316,14 @@ public final class XaRecoverableResource implements RecoverableResource {
     }
 
     @Override
-    public Testimony ask(BranchId branch, Witness marker) {
-        return Testimony.UNKNOWN;
+    public Testimony ask(BranchId branch, Witness marker) throws ResourceUnreachableException {
+        try {
+            return marker.isOfBroker() && session().isInRun(marker.brokerRun())
+                    ? Testimony.COMMITTED
+                    : Testimony.UNKNOWN;
+        } catch (SQLException | RuntimeException failed) {
+            throw closeAndWrapFailure("the question whether it has restarted", failed);
+        }
     }
 
     @Override
@@ -300,12 +337,16 @@ public final class XaRecoverableResource implements RecoverableResource {
     }
 
     private XAResource resource() throws SQLException {
+        return session().resource();
+    }
+
+    private XaSession session() throws SQLException {
         XaSession open = session;
         if (open == null) {
             open = sessionFactory.open();
             session = open;
         }
-        return open.resource();
+        return open;
     }
 
     private ResourceUnreachableException closeAndWrapFailure(String call, Exception failed) {

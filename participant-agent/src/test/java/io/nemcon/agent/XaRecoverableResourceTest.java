@@ -20,7 +20,9 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.recovery.Listed;
 import java.sql.Connection;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
@@ -133,6 +135,28 @@ class XaRecoverableResourceTest {
         stubRecoverToReturn(NEMCON_XID);
         assertThat(XaRecoverableResource.of("queue", source).prepared()).hasSize(1);
         return handle;
+    }
+
+    @Test
+    void aCallThatNoTimeoutOfTheDriverReachesIsGivenUpAndItsConnectionReplaced() throws Exception {
+        CountDownLatch answer = new CountDownLatch(1);
+        XAResource silent = mock(XAResource.class);
+        when(silent.recover(XAResource.TMSTARTRSCAN)).thenAnswer(_ -> {
+            answer.await();
+            return new Xid[0];
+        });
+        XAConnection connection = mock(XAConnection.class);
+        when(connection.getConnection()).thenReturn(mock(Connection.class));
+        when(connection.getXAResource()).thenReturn(silent, driver);
+        XADataSource source = mock(XADataSource.class);
+        when(source.getXAConnection()).thenReturn(connection);
+        stubRecoverToReturn(NEMCON_XID);
+        XaRecoverableResource limited = XaRecoverableResource.of("queue", source, Duration.ofSeconds(1));
+
+        assertThatThrownBy(limited::prepared).hasStackTraceContaining("XA recover was not answered within 1");
+
+        assertThat(limited.prepared()).hasSize(1);
+        answer.countDown();
     }
 
     @Test

@@ -2,10 +2,12 @@ package io.nemcon.agent.internal;
 
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 
 /**
  * What the counter table of a database contains.
@@ -25,6 +27,25 @@ public record CounterRows(String tableName, long database, long server, Map<Long
      */
     public long endedBelow() {
         return steps.getOrDefault(ENDED_BELOW_KEY, 0L);
+    }
+
+    /** Returns the key of the row that has the time of this writer's last step, in milliseconds since 1970. */
+    public static long timeKeyOf(long writer) {
+        return -writer;
+    }
+
+    /**
+     * Returns a time up to which the database has all commits; 0 if none is known. Writers that have lost nothing may
+     * have made steps after the loss, so their times count only if there is no other.
+     *
+     * @param losers the writers that have lost a step or a commit
+     */
+    public long completeUntilMs(List<Long> losers) {
+        LongStream ofLosers = losers.stream().mapToLong(writer -> steps.getOrDefault(timeKeyOf(writer), 0L));
+        LongStream ofAll = steps.entrySet().stream()
+                .filter(row -> row.getKey() < ENDED_BELOW_KEY)
+                .mapToLong(Map.Entry::getValue);
+        return ofLosers.filter(time -> time != 0).max().orElse(ofAll.max().orElse(0));
     }
 
     /** Returns a checksum that is 0 only for the empty text. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Carries out the effects of applied entries: leases, notifications for the processes concerned, log messages for
@@ -21,8 +22,8 @@ final class EffectDispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(EffectDispatcher.class);
 
-    private static final String HOW_TO_RESOLVE_EMBEDDED = ". Resolve it while the application runs:"
-            + " nemcon.incidents().open() says how, and so does /actuator/nemconincidents in Spring Boot; see"
+    private static final String HOW_TO_RESOLVE_EMBEDDED = ". nemcon.incidents().open() says what to do, and so does"
+            + " /actuator/nemconincidents in Spring Boot; see"
             + " docs/operations/incidents.md#with-an-embedded-ledger";
 
     private final RoutineLog routine;
@@ -96,7 +97,7 @@ final class EffectDispatcher {
                         .forEach(holder -> tellOfLock(holder.session(), holder.claim(), LockNews.Kind.ASKED_BACK, 0));
             case Effect.LockForced forced -> {
                 tellOfLock(forced.session(), forced.claim(), LockNews.Kind.LOST, 0);
-                LOG.warn(
+                warn(
                         "operator {} forcibly released lock {}, which session {} held: {}",
                         shown(forced.who()),
                         shown(forced.lock().value()),
@@ -105,7 +106,7 @@ final class EffectDispatcher {
             }
             case Effect.IncidentOpened opened -> {
                 Answer.IncidentInfo incident = opened.incident();
-                LOG.warn(
+                warn(
                         "incident {} on resource {}: {} {}: {}{}",
                         incident.incident(),
                         incident.resource(),
@@ -115,21 +116,21 @@ final class EffectDispatcher {
                         routine.embedded() ? HOW_TO_RESOLVE_EMBEDDED : "");
             }
             case Effect.IncidentClosed closed ->
-                LOG.warn(
+                warn(
                         "incident {} on resource {} was closed by {}: {}",
                         closed.incident().incident(),
                         closed.incident().resource(),
                         shown(closed.closing().who()),
                         shown(closed.closing().why()));
             case Effect.TransactionResolved resolved ->
-                LOG.warn(
+                warn(
                         "operator {} decided {} for tx {}: {}",
                         shown(resolved.who()),
                         resolved.decision(),
                         resolved.gtrid(),
                         shown(resolved.why()));
             case Effect.ResourceRemoved removed ->
-                LOG.warn(
+                warn(
                         "operator {} removed resource {}, with {}: {}",
                         shown(removed.who()),
                         removed.resource(),
@@ -138,6 +139,12 @@ final class EffectDispatcher {
             case Effect.LockGranted _ -> {} // reported before all others
             case Effect.Changed _ -> {} // LedgerNode passes it to the watchers
         }
+    }
+
+    /** An embedded ledger applies its log again at each start, before it leads. */
+    private void warn(String message, Object... arguments) {
+        boolean isReplay = routine.embedded() && !duties.leading();
+        LOG.atLevel(isReplay ? Level.DEBUG : Level.WARN).log(message, arguments);
     }
 
     private void tellOfLock(SessionId session, long claim, LockNews.Kind kind, long token) {

@@ -2,6 +2,7 @@ package io.nemcon.jms;
 
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Witness;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.ResourceAllocationException;
@@ -39,6 +40,7 @@ final class BrokerConnection extends PooledConnection {
     record Place(Transaction transaction, Thread thread) {}
 
     private final OrdinaryConnection ordinary;
+    private final BrokerRun run;
     private final boolean hasClientId;
     private final ResourceName name;
     private final TransactionManager transactions;
@@ -54,6 +56,7 @@ final class BrokerConnection extends PooledConnection {
     BrokerConnection(
             Connection connection,
             OrdinaryConnection ordinary,
+            BrokerRun run,
             ResourceName name,
             TransactionManager transactions,
             boolean transactionRequired,
@@ -61,6 +64,7 @@ final class BrokerConnection extends PooledConnection {
         super(connection);
         this.hasClientId = hasClientId(connection);
         this.ordinary = ordinary;
+        this.run = run;
         this.checks = checks;
         this.name = name;
         this.transactions = transactions;
@@ -79,6 +83,11 @@ final class BrokerConnection extends PooledConnection {
     /** Whether the physical connection has a client id. */
     boolean hasClientId() {
         return hasClientId;
+    }
+
+    /** Returns the witness of the branch that this session is about to prepare. */
+    Witness witnessOf(GuardedSession session) {
+        return Witness.broker(run.current(), session.destinations());
     }
 
     PooledConnectionKey login() {
@@ -113,6 +122,7 @@ final class BrokerConnection extends PooledConnection {
 
     @Override
     public synchronized void close() {
+        run.onClose();
         super.close();
         ordinary.close();
     }

@@ -6,6 +6,7 @@ import io.nemcon.core.id.ResourceName;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.XAConnection;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.transaction.TransactionManager;
 import java.util.Collections;
@@ -67,7 +68,7 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
         return identified;
     }
 
-    private Connection connectXa(PooledConnectionKey login) throws JMSException {
+    private XAConnection connectXa(PooledConnectionKey login) throws JMSException {
         XAConnectionFactory broker = (XAConnectionFactory) connectionFactory;
         return login.getUserName() == null
                 ? broker.createXAConnection()
@@ -123,8 +124,9 @@ final class BrokerConnections extends JmsPoolConnectionFactory {
     }
 
     private BrokerConnection pooled(Connection made, PooledConnectionKey login) {
+        BrokerRun run = new BrokerRun(name, (XAConnection) made, () -> connectXa(login));
         return new BrokerConnection(
-                made, new OrdinaryConnection(this, login), name, transactions, transactionRequired, checks);
+                made, new OrdinaryConnection(this, login), run, name, transactions, transactionRequired, checks);
     }
 
     @Override

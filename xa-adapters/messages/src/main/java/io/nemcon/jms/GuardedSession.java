@@ -12,6 +12,7 @@ import jakarta.jms.QueueSender;
 import jakarta.jms.QueueSession;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
+import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
@@ -20,7 +21,9 @@ import jakarta.transaction.Transaction;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,6 +41,8 @@ final class GuardedSession {
      * How long the end of a transaction waits for a message that is being sent. A broker may block senders for long.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final int DESTINATIONS_MAX = 8;
 
     private static final Class<?>[] SESSION = {XASession.class, QueueSession.class, TopicSession.class};
     private static final Class<?>[] PRODUCER = {QueueSender.class, TopicPublisher.class};
@@ -66,6 +71,9 @@ final class GuardedSession {
 
     /** Held while a message is sent, and while a listener's session receives. */
     private final ReentrantLock working = new ReentrantLock();
+
+    /** The first queues and topics that the transaction has used. */
+    private final Set<String> destinations = new CopyOnWriteArraySet<>();
 
     private volatile boolean open;
 
@@ -123,6 +131,7 @@ final class GuardedSession {
             for (Object argument : Objects.requireNonNull(arguments)) {
                 if (argument instanceof Message message) {
                     requests.sent(message);
+                    noteDestination(message.getJMSDestination());
                 }
             }
             return null;
@@ -145,6 +154,7 @@ final class GuardedSession {
                 Object returned = Proxies.call(consumer, method, arguments);
                 if (returned instanceof Message) {
                     noteMessage("the receipt of a JMS message");
+                    noteDestination(destination);
                 }
                 if (checks != null && returned instanceof Message message) {
                     boolean grouped = message.getStringProperty("JMSXGroupID") != null;
@@ -168,6 +178,20 @@ final class GuardedSession {
         if (current != null) {
             current.beginWorkBeyondSavepoints(work).run();
         }
+    }
+
+    private void noteDestination(@Nullable Object destination) throws JMSException {
+        if (destinations.size() < DESTINATIONS_MAX) {
+            if (destination instanceof jakarta.jms.Queue queue) {
+                destinations.add(queue.getQueueName());
+            } else if (destination instanceof Topic topic) {
+                destinations.add(topic.getTopicName());
+            }
+        }
+    }
+
+    String destinations() {
+        return String.join(", ", destinations);
     }
 
     private interface Work {
@@ -206,6 +230,7 @@ final class GuardedSession {
     void open(Transaction transaction) {
         control = transaction instanceof NemconTransaction ? TransactionControl.of(transaction) : null;
         requests.clear();
+        destinations.clear();
         open = true;
     }
 

@@ -103,7 +103,8 @@ final class ListenerSession {
         private final Place place;
         private final SessionHandles handles = new SessionHandles(producers, () -> {});
         private final AtomicBoolean released = new AtomicBoolean();
-        private final WatchedXa resource = new WatchedXa(physical.getXAResource(), this::end);
+        private final WatchedXa resource =
+                new WatchedXa(physical.getXAResource(), this::end, () -> connection.witnessOf(guard));
         private volatile boolean ended;
         private volatile boolean completed;
 

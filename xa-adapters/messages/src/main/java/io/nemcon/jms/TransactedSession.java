@@ -41,7 +41,7 @@ final class TransactedSession implements Synchronization {
         this.physical = pooled.getInternalSession();
         this.reused = reused;
         this.handles = new SessionHandles(reused.producers(), () -> broken = true);
-        this.resource = new WatchedXa(pooled.getXAResource(), this::shut);
+        this.resource = new WatchedXa(pooled.getXAResource(), this::shut, () -> connection.witnessOf(reused.guard()));
         reused.guard().open(place.transaction());
     }
 

@@ -1,6 +1,8 @@
 package io.nemcon.jms;
 
 import io.nemcon.client.internal.ReportsItsWork;
+import io.nemcon.core.protocol.Witness;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -17,13 +19,16 @@ final class WatchedXa implements ReportsItsWork {
 
     private final XAResource resource;
     private final Runnable ending;
+    private final Supplier<Witness> beforePrepare;
+    private volatile Witness witness = Witness.NONE;
     private volatile boolean failed;
 
     /** Whether the branch is prepared, and this session has neither committed it nor rolled it back. */
     private volatile boolean prepared;
 
     /** @param ending called before the work of this session in a branch ends */
-    WatchedXa(XAResource resource, Runnable ending) {
+    WatchedXa(XAResource resource, Runnable ending, Supplier<Witness> beforePrepare) {
+        this.beforePrepare = beforePrepare;
         this.resource = resource;
         this.ending = ending;
     }
@@ -65,10 +70,16 @@ final class WatchedXa implements ReportsItsWork {
 
     @Override
     public int prepare(Xid xid) throws XAException {
+        witness = beforePrepare.get();
         int[] vote = new int[1];
         watch(() -> vote[0] = resource.prepare(xid));
         prepared = vote[0] == XA_OK;
         return vote[0];
+    }
+
+    @Override
+    public Witness witness() {
+        return witness;
     }
 
     @Override

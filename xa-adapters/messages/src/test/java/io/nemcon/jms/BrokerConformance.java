@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.nemcon.agent.ParticipantAgent;
+import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.XaRecoverableResource;
 import io.nemcon.client.Nemcon;
@@ -17,6 +18,10 @@ import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
+import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Witness;
+import io.nemcon.core.recovery.Testimony;
+import io.nemcon.jms.internal.BrokerRecovery;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDException;
@@ -26,6 +31,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
@@ -118,6 +124,20 @@ abstract class BrokerConformance {
 
     private MessageConsumer subscribe(Session session) throws JMSException {
         return session.createDurableSubscriber(session.createTopic(name + "-topic"), name);
+    }
+
+    @Test
+    void anAgentFindsTheMarkerOfTheBrokersRunThatAnApplicationHasRead() throws Exception {
+        XAConnectionFactory factory = factory(null);
+        try (XAConnection used = factory.createXAConnection()) {
+            BrokerRun run = new BrokerRun(new ResourceName("jobs"), used, factory::createXAConnection);
+            String marker = await().until(run::current, read -> read.length() > 1);
+
+            RecoverableResource agent = BrokerRecovery.of("jobs", factory, null, null);
+            assertThat(agent.ask(null, Witness.broker(marker, name))).isEqualTo(Testimony.COMMITTED);
+            assertThat(agent.ask(null, Witness.broker("another", name))).isEqualTo(Testimony.UNKNOWN);
+            agent.close();
+        }
     }
 
     @Test

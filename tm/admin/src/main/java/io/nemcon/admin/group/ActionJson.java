@@ -6,6 +6,7 @@ import io.nemcon.admin.group.JsonSchemas.OneOf;
 import io.nemcon.admin.group.JsonSchemas.Optional;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests by which operators change something, and their results, as {@link JsonText} writes them. */
@@ -32,6 +33,17 @@ public final class ActionJson {
             @OneOf({"only-this-database", "several-databases"})
             String scope,
 
+            @Inline Request request) {}
+
+    public record ResumeRequest(
+            @Doc("Whether only this database has lost commits, or several have.")
+            @OneOf({"only-this-database", "several-databases"})
+            String scope,
+
+            @Doc("With several databases: the held transactions to commit, separated by commas.") @Optional
+            String commit,
+
+            @Doc("Those to roll back.") @Optional String rollback,
             @Inline Request request) {}
 
     public record RemoveRequest(
@@ -71,6 +83,12 @@ public final class ActionJson {
     public record Closed(@Inline Acceptance acceptance, TransactionJson.@Nullable Incident incident) {}
 
     public record RestoreDeclared(@Inline Acceptance acceptance, long incident, RestoreScope scope) {}
+
+    public record Resumed(
+            @Inline Acceptance acceptance,
+
+            @Doc("The incidents that were or would be closed.")
+            List<Long> closed) {}
 
     public record Released(
             @Inline Acceptance acceptance,

@@ -37,9 +37,11 @@ import io.nemcon.server.registry.InstanceDetails;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,7 +67,12 @@ public final class GroupClient implements AutoCloseable {
     private final List<WireEndpoint> endpoints;
     private final WireSecurity security;
     private final Duration timeout;
-    private final RemoteGroup group;
+
+    /** Exactly one of these two is null. */
+    private final @Nullable RemoteGroup group;
+
+    private final @Nullable LedgerFolder folder;
+
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable NodeStatusClient nodes;
 
@@ -74,10 +81,20 @@ public final class GroupClient implements AutoCloseable {
         this.endpoints = List.copyOf(nodes);
         this.security = security;
         this.timeout = timeout;
+        this.folder = null;
         this.group = new RemoteGroup(
                 Host.real(),
                 new RemoteGroupConfig("operator", nodes, timeout, ANSWER_TIMEOUT, timeout, List.of()),
                 new ReleaseCheck(Host.real(), new WireLines("operator", security, WireLimits.defaults())));
+    }
+
+    /** Opens the embedded ledger in a folder that no process holds. It has no nodes. */
+    public GroupClient(Path ledger, Duration timeout) throws AskFailedException {
+        this.endpoints = List.of();
+        this.security = WireSecurity.none();
+        this.timeout = timeout;
+        this.group = null;
+        this.folder = LedgerFolder.open(ledger, timeout);
     }
 
     /** Runs a linearizable read. */
@@ -171,7 +188,7 @@ public final class GroupClient implements AutoCloseable {
     /** Lists the members; null if no leader answers within this time. */
     public @Nullable MemberList membersWithin(Duration waitTimeout) throws InterruptedException {
         try {
-            byte[] answer = group.ask(
+            byte[] answer = group().ask(
                             LedgerProtocol.MEMBERS, MemberRequest.list().toBytes())
                     .get(waitTimeout.toMillis(), TimeUnit.MILLISECONDS)
                     .answer();
@@ -252,7 +269,11 @@ public final class GroupClient implements AutoCloseable {
     private <T> T ask(int method, byte[] request, boolean changes, Function<RemoteGroup.Answered, T> decode)
             throws AskFailedException, InterruptedException {
         try {
-            return decode.apply(group.ask(method, request).get());
+            return decode.apply(
+                    folder == null
+                            ? group().ask(method, request).get()
+                            : new RemoteGroup.Answered(
+                                    folder.ask(method, request).get(), false));
         } catch (ExecutionException failed) {
             throw inWords(failed.getCause(), changes);
         } catch (MalformedBytesException | IllegalArgumentException | ClassCastException otherVersion) {
@@ -267,6 +288,9 @@ public final class GroupClient implements AutoCloseable {
         if (!(failure instanceof GroupException known)) {
             throw new IllegalStateException("internal error: a request failed with an unexpected exception", failure);
         }
+        if (folder != null) {
+            return AskFailedException.refused(known);
+        }
         return switch (known.knowledge()) {
             case REFUSED -> AskFailedException.refused(known);
             case UNKNOWN ->
@@ -275,7 +299,7 @@ public final class GroupClient implements AutoCloseable {
                                 ExitCodes.UNKNOWN_OUTCOME,
                                 "no answer within " + Durations.exact(timeout.toMillis())
                                         + ", so the change may or may not have been made ("
-                                        + group.describeNodes() + ")")
+                                        + group().describeNodes() + ")")
                         : noLeader();
             case NOT_DONE -> noLeader();
         };
@@ -284,12 +308,12 @@ public final class GroupClient implements AutoCloseable {
     private AskFailedException noLeader() {
         return new AskFailedException(
                 ExitCodes.NO_LEADER,
-                "no leader answered within " + Durations.exact(timeout.toMillis()) + " (" + group.describeNodes()
+                "no leader answered within " + Durations.exact(timeout.toMillis()) + " (" + group().describeNodes()
                         + "); 'nemcon status' shows the nodes");
     }
 
     public RemoteGroup group() {
-        return group;
+        return Objects.requireNonNull(group, "a ledger folder has no nodes");
     }
 
     public Duration timeout() {
@@ -316,7 +340,11 @@ public final class GroupClient implements AutoCloseable {
 
     @Override
     public void close() {
-        group.close();
+        if (folder == null) {
+            group().close();
+        } else {
+            folder.close();
+        }
         lock.lock();
         try {
             if (nodes != null) {

@@ -19,6 +19,7 @@ import io.nemcon.core.protocol.RegistryQuery;
 import io.nemcon.core.protocol.Topics;
 import io.nemcon.node.recent.SessionClient;
 import io.nemcon.server.registry.InstanceDetails;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +68,30 @@ public final class Listings {
         Answer.Incidents page = client.query(new Query.Incidents(after, limit, closed), Answer.Incidents.class);
         String next = next(page.incidents(), page.more(), IncidentInfo::incident);
         return Page.of(page.incidents(), next, TransactionJson.Incident::of, TransactionJson.Incidents::new);
+    }
+
+    /** All open incidents, the oldest first. */
+    public static List<IncidentInfo> allIncidents(GroupClient client) throws AskFailedException, InterruptedException {
+        List<IncidentInfo> all = new ArrayList<>();
+        Answer.Incidents page;
+        do {
+            long after = all.isEmpty() ? 0 : all.getLast().incident();
+            page = client.query(new Query.Incidents(after, Query.PAGE_ROWS_MAX, false), Answer.Incidents.class);
+            all.addAll(page.incidents());
+        } while (page.more());
+        return all;
+    }
+
+    /** All resources, by name. */
+    public static List<ResourceRow> allResources(GroupClient client) throws AskFailedException, InterruptedException {
+        List<ResourceRow> all = new ArrayList<>();
+        Answer.Resources page;
+        do {
+            ResourceName after = all.isEmpty() ? null : all.getLast().resource();
+            page = client.query(new Query.Resources(after, Query.PAGE_ROWS_MAX), Answer.Resources.class);
+            all.addAll(page.resources());
+        } while (page.more());
+        return all;
     }
 
     /** Applications and standalone agents that have a session, the oldest first, whose names contain this text. */

@@ -37,7 +37,8 @@ public final class Lookups {
     }
 
     /** Returns a resource. Fails if there is none. */
-    static ResourceRow resource(GroupClient client, ResourceName name) throws AskFailedException, InterruptedException {
+    public static ResourceRow resource(GroupClient client, ResourceName name)
+            throws AskFailedException, InterruptedException {
         List<ResourceRow> found =
                 client.query(new Query.Resource(name), Answer.Resources.class).resources();
         if (found.isEmpty()) {

@@ -3,6 +3,7 @@ package io.nemcon.admin.group;
 import io.nemcon.admin.group.JsonSchemas.Doc;
 import io.nemcon.admin.group.JsonSchemas.Inline;
 import io.nemcon.admin.group.JsonSchemas.OneOf;
+import io.nemcon.admin.group.JsonSchemas.Optional;
 import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
@@ -171,7 +172,28 @@ public final class TransactionJson {
             @Inline Incident incident,
 
             @Doc("All databases of its transaction that the group knows of.")
-            List<String> databases) {}
+            List<String> databases,
+
+            @Doc("Only for an open incident of the kind RESOURCE_SET_BACK.") @Optional @Nullable
+            Loss loss) {}
+
+    public record Loss(
+            @Doc("False if an operator has chosen that work goes on after a loss.")
+            boolean suspended,
+
+            String summary,
+
+            @Doc("The database has all commits up to this time.") @Nullable
+            Instant completeUntil,
+
+            @Doc("The other resources of the applications that use the database.")
+            List<String> usedWith,
+
+            @Doc("The incidents about lost branches, which are closed together with this one.")
+            List<Long> lostBranches,
+
+            @Doc("The incidents about held branches that have no decision yet.")
+            List<Incident> held) {}
 
     public record Incident(
             @Doc("Its number.") long incident,

@@ -5,9 +5,12 @@ import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
+import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.Query;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +61,22 @@ public final class TxId {
                         .orElse(candidates.get(0))
                         .gtrid()
                 : unfinished.get(0);
+    }
+
+    /** @throws IllegalArgumentException if a transaction is in both lists */
+    public static Map<Gtrid, Decision> decisions(GroupClient client, List<String> commit, List<String> rollback)
+            throws AskFailedException, InterruptedException {
+        Map<Gtrid, Decision> decisions = new LinkedHashMap<>();
+        for (String pasted : commit) {
+            decisions.put(find(client, pasted), Decision.COMMIT);
+        }
+        for (String pasted : rollback) {
+            if (decisions.put(find(client, pasted), Decision.ABORT) == Decision.COMMIT) {
+                throw new IllegalArgumentException(
+                        "tx " + ForeignText.shown(pasted) + " can't both commit and roll back");
+            }
+        }
+        return decisions;
     }
 
     /** @throws IllegalArgumentException if there is no transaction's id in it */

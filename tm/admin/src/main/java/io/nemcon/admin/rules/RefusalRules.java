@@ -1,7 +1,6 @@
 package io.nemcon.admin.rules;
 
 import io.nemcon.core.protocol.Answer.IncidentInfo;
-import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.node.health.Phrases;
 import io.nemcon.node.health.Problem;
 
@@ -12,7 +11,7 @@ public final class RefusalRules {
 
     /** Whether applications cannot begin work in the incident's database while it is open. */
     public static boolean refusesWork(IncidentInfo incident) {
-        return incident.kind() == IncidentKind.RESOURCE_SET_BACK;
+        return incident.suspends();
     }
 
     /** Returns the problem of such an incident. Its headline is the effect, and the cause follows. */

@@ -8,7 +8,7 @@ import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.LedgerRefusals;
 import io.nemcon.cli.node.Moment;
 import io.nemcon.cli.operator.Details;
-import io.nemcon.cli.operator.GroupTask;
+import io.nemcon.cli.operator.LedgerTask;
 import io.nemcon.cli.operator.Paging;
 import io.nemcon.cli.operator.Table;
 import io.nemcon.core.protocol.Answer.AuditRow;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
             "3:no leader" + " answered"
         },
         footer = {"", "Example:", "  nemcon audit list --what member --since 7d"})
-final class AuditListCommand extends GroupTask {
+final class AuditListCommand extends LedgerTask {
 
     private static final int WHO_WIDTH = 20;
     private static final int WHAT_WIDTH = 24;

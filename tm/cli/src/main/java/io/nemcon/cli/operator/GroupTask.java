@@ -40,7 +40,7 @@ public abstract class GroupTask implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         CommandSpec command = Objects.requireNonNull(spec);
         PrintWriter out = command.commandLine().getOut();
-        try (GroupClient client = group.connect()) {
+        try (GroupClient client = connect(group)) {
             return run(client, out);
         } catch (AskFailedException failed) {
             say(String.valueOf(failed.getMessage()));
@@ -50,6 +50,10 @@ public abstract class GroupTask implements Callable<Integer> {
         } finally {
             out.flush();
         }
+    }
+
+    GroupClient connect(GroupOptions options) throws AskFailedException {
+        return options.connect();
     }
 
     protected final boolean isJson() {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Closes an incident that you have resolved. Its branch counts as finished.",
             "If the cause is still there, an agent opens a new incident within about 10 min.",
-            "A restore incident cannot be closed while branches are held: see 'nemcon incident restored'."
+            "A restore incident cannot be closed while branches are held: see 'nemcon incident resume'."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so it may have been closed; check with 'nemcon incident show'"
         })
-final class IncidentCloseCommand extends GroupTask {
+final class IncidentCloseCommand extends LedgerTask {
 
     @Parameters(paramLabel = "INCIDENT", description = "Number of the incident in 'nemcon incident list'.")
     private long incident;
@@ -66,7 +66,10 @@ final class IncidentCloseCommand extends GroupTask {
                 "its branch counts as finished, and is reported again if it is still prepared: " + incident.branch();
             case LOST_BRANCH, HEURISTIC_COMMIT, HEURISTIC_ROLLBACK, HEURISTIC_MIXED ->
                 "its branch counts as finished: " + incident.branch();
-            case RESOURCE_SET_BACK -> "transactions can commit in " + incident.resource() + " again";
+            case RESOURCE_SET_BACK ->
+                incident.suspends()
+                        ? "transactions can commit in " + incident.resource() + " again"
+                        : "the loss counts as repaired";
             case RESOURCE_NOT_SCANNED -> "it will be reported again until an agent scans the resource";
         };
     }

@@ -12,6 +12,7 @@ import picocli.CommandLine.HelpCommand;
         subcommands = {
             IncidentListCommand.class,
             IncidentShowCommand.class,
+            IncidentResumeCommand.class,
             IncidentRestoredCommand.class,
             IncidentCloseCommand.class,
             HelpCommand.class

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         description = "Lists open incidents, oldest first.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered", "5:with --check: there are open incidents"})
-final class IncidentListCommand extends GroupTask {
+final class IncidentListCommand extends LedgerTask {
 
     private static final int RESOURCE_WIDTH = 24;
     private static final int WHO_WIDTH = 24;

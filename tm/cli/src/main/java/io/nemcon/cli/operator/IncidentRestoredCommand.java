@@ -19,9 +19,10 @@ import picocli.CommandLine.Parameters;
         name = "restored",
         mixinStandardHelpOptions = true,
         description = {
-            "Says whether one database or several were restored.",
+            "Says whether one database or several were restored, and leaves the database suspended.",
             "A restore can bring back prepared branches of committed transactions. Agents hold them, because the"
-                    + " other databases may have lost their parts. The incident stays open until you close it."
+                    + " other databases may have lost their parts. Use this command to replay a redo log"
+                    + " before work goes on, and otherwise 'nemcon incident resume'."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -31,37 +32,19 @@ import picocli.CommandLine.Parameters;
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so it may have been recorded; repeat the command"
         })
-final class IncidentRestoredCommand extends GroupTask {
+final class IncidentRestoredCommand extends LedgerTask {
 
     @Parameters(paramLabel = "INCIDENT", description = "Number of the RESOURCE_SET_BACK incident.")
     private long incident;
 
     @ArgGroup(multiplicity = "1")
-    private Scope scope = new Scope();
+    private ScopeOptions scope = new ScopeOptions();
 
     @Mixin
     private Person person = new Person();
 
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
     private boolean dryRun;
-
-    static final class Scope {
-        @Option(
-                names = "--only-this-database",
-                description = "No other database has lost transactions, or is going to be restored. Agents commit the"
-                        + " held branches, which can't be undone.")
-        private boolean onlyThis;
-
-        @Option(
-                names = "--several-databases",
-                description = "Other databases were restored too. The branches stay held, and you decide each"
-                        + " transaction with 'nemcon tx resolve'.")
-        private boolean several;
-
-        RestoreScope chosen() {
-            return onlyThis && !several ? RestoreScope.ONLY_THIS_DATABASE : RestoreScope.SEVERAL_DATABASES;
-        }
-    }
 
     @Override
     protected int run(GroupClient client, PrintWriter out)
@@ -78,7 +61,7 @@ final class IncidentRestoredCommand extends GroupTask {
             new Details(out)
                     .line("incident", String.valueOf(incident))
                     .line(dryRun ? "would be" : "is", "recorded; " + consequence(declaration.scope()))
-                    .line("then", "nemcon incident close " + incident + " --reason \"...\"");
+                    .line("then", "nemcon incident close " + incident + " --reason \"...\"" + target());
         }
         return ExitCodes.DONE;
     }

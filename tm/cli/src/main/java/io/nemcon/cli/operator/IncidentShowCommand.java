@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows an incident: what was found, what it means, and what to do.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:there is no such incident", "2:wrong usage", "3:no leader answered"})
-final class IncidentShowCommand extends GroupTask {
+final class IncidentShowCommand extends LedgerTask {
 
     @Parameters(paramLabel = "INCIDENT", description = "Number of the incident in 'nemcon incident list'.")
     private long incident;
@@ -29,7 +29,7 @@ final class IncidentShowCommand extends GroupTask {
         if (isJson()) {
             out.println(JsonText.of(found.json()));
         } else {
-            IncidentText.print(found, new Details(out), System.currentTimeMillis());
+            IncidentText.print(found, new Details(out), System.currentTimeMillis(), target());
         }
         return ExitCodes.DONE;
     }

@@ -14,6 +14,7 @@ import picocli.CommandLine.HelpCommand;
             ResourceShowCommand.class,
             ResourceServersCommand.class,
             ResourceBindCommand.class,
+            ResourceOnLossCommand.class,
             ResourceRemoveCommand.class,
             HelpCommand.class
         })

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "3:no leader answered",
             "5:with --check: a resource has a problem or an open incident"
         })
-final class ResourceListCommand extends GroupTask {
+final class ResourceListCommand extends LedgerTask {
 
     private static final int AGENT_WIDTH = 24;
 

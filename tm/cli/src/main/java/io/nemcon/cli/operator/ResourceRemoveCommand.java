@@ -4,12 +4,15 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.RemoveAction;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.text.Plurals;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,11 +36,24 @@ import picocli.CommandLine.Parameters;
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so it may have been removed; check with 'nemcon resource show'"
         },
-        footer = {"", "Example:", "  nemcon resource remove stock --reason \"merged into orders\" --dry-run"})
-final class ResourceRemoveCommand extends GroupTask {
+        footer = {
+            "",
+            "Examples:",
+            "  nemcon resource remove stock --reason \"merged into orders\" --dry-run",
+            "  nemcon resource remove --all --settled --ledger nemcon-data --reason \"new containers\""
+        })
+final class ResourceRemoveCommand extends LedgerTask {
 
-    @Parameters(paramLabel = "RESOURCE", description = "Name of the resource in 'nemcon resource list'.")
-    private String resource = "";
+    @Parameters(
+            paramLabel = "RESOURCE",
+            arity = "0..1",
+            description = "Name of the resource in 'nemcon resource list'.")
+    private @Nullable String resource;
+
+    @Option(
+            names = "--all",
+            description = "Remove every resource, for example because all databases were created anew.")
+    private boolean all;
 
     @Mixin
     private Person person = new Person();
@@ -54,7 +70,36 @@ final class ResourceRemoveCommand extends GroupTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        ResourceName name = new ResourceName(resource);
+        if (all == (resource != null)) {
+            throw new IllegalArgumentException("name one resource, or give --all");
+        }
+        if (resource != null) {
+            return remove(client, new ResourceName(resource), out);
+        }
+        List<ResourceName> names = Listings.allResources(client).stream()
+                .map(ResourceRow::resource)
+                .toList();
+        for (ResourceName name : names) { // If one is refused, none is removed.
+            String refusal = RemoveAction.run(client, person.operator(), name, settled, true)
+                    .refusal();
+            if (!refusal.isEmpty()) {
+                say((dryRun ? "would be refused: " : "refused: ") + refusal);
+                return ExitCodes.FAILED;
+            }
+        }
+        if (names.isEmpty()) {
+            say("there is no resource to remove");
+        }
+        for (ResourceName name : names) {
+            if (remove(client, name, out) != ExitCodes.DONE) {
+                return ExitCodes.FAILED;
+            }
+        }
+        return ExitCodes.DONE;
+    }
+
+    private int remove(GroupClient client, ResourceName name, PrintWriter out)
+            throws AskFailedException, IOException, InterruptedException {
         RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, dryRun);
         String refusal = remove.refusal();
         if (isJson()) {

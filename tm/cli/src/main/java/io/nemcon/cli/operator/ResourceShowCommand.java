@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "3:no leader answered",
             "5:with --check: it has a problem or an open incident"
         })
-final class ResourceShowCommand extends GroupTask {
+final class ResourceShowCommand extends LedgerTask {
 
     @Parameters(paramLabel = "RESOURCE", description = "Name of the resource.")
     private String resource = "";

@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"},
         footer = {"", "Example:", "  nemcon tx list --nodes tm1:7650,tm2:7650,tm3:7650"})
-final class TxListCommand extends GroupTask {
+final class TxListCommand extends LedgerTask {
 
     private static final int OWNER_WIDTH = 16;
 

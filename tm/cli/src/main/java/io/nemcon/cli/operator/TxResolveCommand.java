@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "4:the leader's answer was lost, so it may have been decided; check with 'nemcon tx show'"
         },
         footer = {"", "Example:", "  nemcon tx resolve 54..01 rollback --reason \"not in stock\" --dry-run"})
-final class TxResolveCommand extends GroupTask {
+final class TxResolveCommand extends LedgerTask {
 
     enum Verb {
         commit,

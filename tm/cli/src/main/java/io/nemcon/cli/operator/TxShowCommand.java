@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows a transaction: outcome, owner, joined sessions, unfinished branches, incidents.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
-final class TxShowCommand extends GroupTask {
+final class TxShowCommand extends LedgerTask {
 
     @Parameters(
             paramLabel = "TX",

@@ -6,9 +6,15 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.IncidentKind;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.daemon.OperatedNode;
 import io.nemcon.fixtures.process.FreePorts;
+import io.nemcon.node.LedgerNode;
+import io.nemcon.node.LedgerNodeConfig;
 import io.nemcon.node.LedgerProtocol;
+import io.nemcon.node.host.Host;
+import io.nemcon.node.log.local.LocalLog;
+import io.nemcon.node.log.local.LocalLogConfig;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WirePeer;
@@ -20,7 +26,9 @@ import io.nemcon.wire.server.WireServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -220,7 +228,7 @@ class OperatorCommandsTest {
                 IncidentKind.FORGOTTEN_BRANCH, tx + "-cea6b13840ee1f1d00000000", IncidentInfo.HELD + "prepared again");
 
         assertThat(run("incident", "show", restore)).isZero();
-        assertThat(out).contains("nemcon incident restored " + restore + " --several-databases");
+        assertThat(out).contains("nemcon incident resume " + restore);
         assertThat(run("incident", "show", String.valueOf(held))).isZero();
         assertThat(out).contains("a restore has brought this branch back", "nemcon tx resolve " + tx + " rollback");
         assertThat(run("incident", "restored", restore, "--reason", WHY)).isEqualTo(2);
@@ -241,6 +249,114 @@ class OperatorCommandsTest {
                 .isZero();
         assertThat(run("audit", "list", "--long")).isZero();
         assertThat(out).contains("incident restored", "several databases were restored");
+    }
+
+    @Test
+    void oneCommandDecidesTheHeldTransactionsAndClosesAllIncidentsOfALoss() throws Exception {
+        Gtrid held = node.committed(1);
+        String branch = "-cea6b13840ee1f1d00000000";
+        String loss = String.valueOf(node.report(
+                IncidentKind.RESOURCE_SET_BACK, "", "older" + IncidentInfo.COMPLETE_UNTIL + "2020-05-31T07:30:00Z"));
+        long heldIncident =
+                node.report(IncidentKind.FORGOTTEN_BRANCH, held + branch, IncidentInfo.HELD + "prepared again");
+        long lost = node.report(IncidentKind.LOST_BRANCH, node.committed(2) + branch, "gone");
+        long unrelated = node.report(IncidentKind.FOREIGN_BRANCH, "theirs", "prepared");
+
+        assertThat(run("incident", "resume", loss, "--reason", WHY)).isEqualTo(2);
+        assertThat(out).contains("has all commits up to 2020-05-31T07:30:00Z", "incident " + lost, held.toString());
+        assertThat(err).contains("--only-this-database or --several-databases");
+        assertThat(run("incident", "resume", String.valueOf(lost), "--only-this-database", "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(run(
+                        "incident",
+                        "resume",
+                        loss,
+                        "--only-this-database",
+                        "--commit",
+                        held.toString(),
+                        "--reason",
+                        WHY))
+                .isEqualTo(2);
+        assertThat(run("incident", "resume", loss, "--only-this-database", "--dry-run", "--reason", WHY))
+                .isZero();
+        assertThat(out).contains("would close " + lost + ", " + loss);
+        assertThat(run("incident", "resume", loss, "--several-databases", "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(err).contains("1 held transaction has to be committed or rolled back first");
+
+        assertThat(run(
+                        "incident",
+                        "resume",
+                        loss,
+                        "--several-databases",
+                        "--rollback",
+                        held.toString(),
+                        "--reason",
+                        WHY))
+                .as(() -> err)
+                .isZero();
+
+        assertThat(run("incident", "list", "--output", "json")).isZero();
+        assertThat(Pattern.compile("\"incident\":(\\d+)")
+                        .matcher(out)
+                        .results()
+                        .map(found -> Long.valueOf(found.group(1))))
+                .as("an agent has yet to roll the held branch back")
+                .containsExactly(heldIncident, unrelated);
+        assertThat(run("incident", "resume", loss, "--several-databases", "--reason", WHY))
+                .as("a repetition after a lost answer")
+                .isZero();
+    }
+
+    @Test
+    void anOperatorChoosesWhatFollowsALoss() throws Exception {
+        node.committed(1);
+        assertThat(run("resource", "on-loss", "orders")).isZero();
+        assertThat(out).contains("suspend:");
+        assertThat(run("resource", "on-loss", "orders", "continue")).isEqualTo(2);
+        assertThat(run("resource", "on-loss", "orders", "perhaps", "--reason", WHY))
+                .isEqualTo(2);
+        assertThat(run("resource", "on-loss", "typo", "continue", "--reason", WHY))
+                .isEqualTo(1);
+
+        assertThat(run("resource", "on-loss", "orders", "continue", "--reason", WHY))
+                .isZero();
+
+        assertThat(run("resource", "on-loss", "orders", "--output", "json")).isZero();
+        assertThat(out).contains("\"onLoss\":\"continue\"");
+    }
+
+    @Test
+    void aLedgerFolderKeepsItsVersionAndNoOtherFolderIsMadeALedger() throws Exception {
+        Path ledger = folder.resolve("ledger");
+        assertThat(run("incident", "list", "--ledger", ledger.toString())).isEqualTo(1);
+        assertThat(err).contains("there is no ledger in " + ledger);
+        assertThat(ledger).doesNotExist();
+        LedgerNodeConfig released = LedgerNodeConfig.embedded()
+                .withVersions(new LedgerVersions(LedgerVersions.OLDEST_PEER, LedgerVersions.OURS.neededBy()));
+        startAndStop(released, ledger);
+
+        for (String listed : List.of("incident", "tx", "resource", "audit")) {
+            assertThat(run(listed, "list", "--ledger", ledger.toString()))
+                    .as(() -> err)
+                    .isZero();
+        }
+        assertThat(run("resource", "list", "--check", "--ledger", ledger.toString()))
+                .as(() -> err)
+                .isZero();
+        assertThat(run("resource", "on-loss", "orders", "continue", "--reason", WHY, "--ledger", ledger.toString()))
+                .isEqualTo(1);
+        assertThat(err).contains("needs version 15");
+
+        startAndStop(released, ledger);
+    }
+
+    private static void startAndStop(LedgerNodeConfig config, Path ledger) throws Exception {
+        try (LedgerNode embedded =
+                new LedgerNode(Host.real(), config, new LocalLog(LocalLogConfig.of(ledger)), cause -> {})) {
+            embedded.start();
+            embedded.leading().get(30, TimeUnit.SECONDS);
+        }
     }
 
     @Test

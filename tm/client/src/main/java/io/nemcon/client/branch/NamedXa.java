@@ -64,6 +64,11 @@ public final class NamedXa implements NamedXaResource {
         return resource.getClass();
     }
 
+    /** Returns the wrapped XAResource. */
+    public XAResource unwrap() {
+        return resource;
+    }
+
     /** Whether the wrapped XAResource can't prepare, see {@link OnePhaseOnly}. */
     public boolean onePhaseOnly() {
         return resource instanceof OnePhaseOnly;

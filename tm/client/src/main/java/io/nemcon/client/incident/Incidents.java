@@ -3,8 +3,8 @@ package io.nemcon.client.incident;
 import java.util.List;
 
 /**
- * The incidents of a client's ledger. A client with an embedded ledger, to which the
- * command line cannot connect, can also resolve them, under the same rules as the command line. Thread-safe.
+ * The incidents of a client's ledger. A client with an embedded ledger, which the command line cannot open meanwhile,
+ * can also resolve them, under the same rules as the command line. Thread-safe.
  *
  * <p>Each method blocks up to the request timeout, and throws a {@link io.nemcon.node.GroupException} if the ledger
  * does not answer. A change can then safely be repeated with the same request. A change throws a

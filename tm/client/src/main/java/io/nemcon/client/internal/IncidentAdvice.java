@@ -48,7 +48,7 @@ public final class IncidentAdvice {
                         + " outcomes";
             case RESOURCE_SET_BACK ->
                 "the database was restored to an earlier state, for example from a backup or by a failover: later commits are"
-                        + " missing";
+                        + " missing" + (incident.suspends() ? "" : ". It is still in use, as an operator has chosen");
         };
     }
 
@@ -137,16 +137,7 @@ public final class IncidentAdvice {
                         + " Then:");
                 steps.add(close);
             }
-            case RESOURCE_SET_BACK -> {
-                steps.add("No transaction can commit in this database until this incident is closed. Was a backup"
-                        + " restored, or did a lagging replica take over? If there is a newer copy, restore it."
-                        + " If branches are held here, say whether other databases were restored too:");
-                steps.add(calls.declareRestored(incident.incident(), Restored.ONLY_THIS_DATABASE));
-                steps.add(calls.declareRestored(incident.incident(), Restored.SEVERAL_DATABASES));
-                steps.add("Compare with the other databases, and repeat by hand what is missing."
-                        + " Then, to continue with the database as it is:");
-                steps.add(close);
-            }
+            case RESOURCE_SET_BACK -> steps.addAll(afterLoss(incident, calls));
             case RESOURCE_NOT_SCANNED -> {
                 steps.add("Start an agent for the resource, or check why its agent can't reach the database or finish"
                         + " its branches; if a privilege is missing, the evidence names it."
@@ -156,6 +147,26 @@ public final class IncidentAdvice {
             }
         }
         return steps;
+    }
+
+    private static List<String> afterLoss(IncidentInfo loss, OperatorCalls calls) {
+        long id = loss.incident();
+        String repair = "Compare with the other databases, and repeat by hand what is missing.";
+        if (!loss.suspends()) {
+            return List.of(
+                    repair + " Then close all incidents of this loss:",
+                    calls.hasCommandLine() ? OperatorCalls.resume(id) : calls.close(id));
+        }
+        String suspended = "No transaction can commit in this database until this incident is closed. Was a backup"
+                + " restored, or did a lagging replica take over? If there is a newer copy, restore it. ";
+        return calls.hasCommandLine()
+                ? List.of(suspended + repair + " To continue with the database as it is:", OperatorCalls.resume(id))
+                : List.of(
+                        suspended + "If branches are held here, say whether other databases were restored too:",
+                        calls.declareRestored(id, Restored.ONLY_THIS_DATABASE),
+                        calls.declareRestored(id, Restored.SEVERAL_DATABASES),
+                        repair + " Then, to continue with the database as it is:",
+                        calls.close(id));
     }
 
     /** Returns the id of the transaction that the incident is about; null if it is about none of ours. */

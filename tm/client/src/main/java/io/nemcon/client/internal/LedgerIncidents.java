@@ -144,7 +144,8 @@ public final class LedgerIncidents implements Incidents {
     /** The ledger's refusals name commands. It cannot change these texts, because its audit log stores them. */
     private static String withHint(String refusal) {
         return refusal.contains("nemcon ")
-                ? refusal + ". The command line cannot connect to an embedded ledger; the advice of each open"
+                ? refusal
+                        + ". The command line works on an embedded ledger only while no application holds it; the advice of each open"
                         + " incident shows what to use instead"
                 : refusal;
     }

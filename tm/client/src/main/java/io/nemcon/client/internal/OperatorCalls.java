@@ -18,6 +18,11 @@ public interface OperatorCalls {
 
     String removeResource(String resource);
 
+    /** Only the command line has one step for this. */
+    static String resume(long incident) {
+        return "nemcon incident resume " + incident + CommandLine.REASON;
+    }
+
     /** Whether the advice may also name commands that show the ledger. */
     default boolean hasCommandLine() {
         return false;

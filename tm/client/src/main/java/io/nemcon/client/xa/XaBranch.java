@@ -177,7 +177,7 @@ public final class XaBranch implements Branch {
             int vote = callPrepare();
             knownToRecovery = vote == XAResource.XA_OK;
             return switch (vote) {
-                case XAResource.XA_OK -> PrepareAnswer.yes(Witness.NONE);
+                case XAResource.XA_OK -> PrepareAnswer.yes(witness());
                 case XAResource.XA_RDONLY -> PrepareAnswer.READ_ONLY;
                 default -> rollBackAfterFailedPrepare("prepare answered " + vote + ", which is not a vote", null);
             };
@@ -187,6 +187,12 @@ public final class XaBranch implements Branch {
                     ? PrepareAnswer.no(message, failed)
                     : rollBackAfterFailedPrepare(message, failed);
         }
+    }
+
+    private Witness witness() {
+        return resource instanceof NamedXa named && named.unwrap() instanceof ReportsItsWork own
+                ? own.witness()
+                : Witness.NONE;
     }
 
     /**

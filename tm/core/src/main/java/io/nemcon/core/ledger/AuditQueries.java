@@ -64,6 +64,12 @@ final class AuditQueries {
             case OperatorCommand.CloseIncident close -> closeIncident(close);
             case OperatorCommand.DeclareRestore declare -> declareRestore(declare);
             case OperatorCommand.BindResource bind -> bindResource(bind);
+            case OperatorCommand.ChooseOnLoss choice ->
+                new Words(
+                        "resource on-loss",
+                        choice.resource().value(),
+                        true,
+                        choice.workGoesOn() ? "work goes on after a loss" : "a loss suspends the database");
             case OperatorCommand.ReleaseLock release ->
                 new Words("lock release", release.lock().value(), true, "taken from its holders");
             case OperatorCommand.RemoveResource remove ->

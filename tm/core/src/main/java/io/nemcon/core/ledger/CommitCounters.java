@@ -25,6 +25,11 @@ final class CommitCounters {
         return counters.isEmpty();
     }
 
+    /** Whether a step was reported since {@link #forgetSteps}. */
+    boolean hasSteps() {
+        return counters.stream().anyMatch(counter -> counter.steps() != 0);
+    }
+
     /** Returns false if the sender has to begin another row. */
     boolean counted(Counted report, Predicate<SessionId> isAlive) {
         Counter step = report.counter();

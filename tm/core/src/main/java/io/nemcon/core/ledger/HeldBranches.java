@@ -222,8 +222,8 @@ final class HeldBranches {
                         + " is held after a restore. " + howToDeclare(restore);
             }
         }
-        boolean committedElsewhere = ledger.incidents.all().stream()
-                .anyMatch(open -> open.kind() == IncidentKind.RESOURCE_SET_BACK && isResolvedSince(gtrid, open));
+        boolean committedElsewhere =
+                ledger.incidents.all().stream().anyMatch(open -> open.suspends() && isResolvedSince(gtrid, open));
         if (committedElsewhere && resolve.decision() == Decision.ABORT) {
             return "an operator has already committed tx " + gtrid
                     + " in another restored database, so it can only be committed here too";
@@ -239,10 +239,13 @@ final class HeldBranches {
     }
 
     String refusalOfClose(IncidentInfo incident) {
-        if (incident.kind() != IncidentKind.RESOURCE_SET_BACK || holding(incident.resource()) == null) {
+        if (!incident.suspends() || holding(incident.resource()) == null) {
             return "";
         }
-        int held = heldIn(incident.resource()).size();
+        boolean awaitsAgents = ledger.version < LedgerVersions.WITH_QUICK_RESUMPTION;
+        long held = heldIn(incident.resource()).stream()
+                .filter(one -> awaitsAgents || isUndecided(one))
+                .count();
         if (held == 0) {
             return refusalForOlderAgent(incident);
         }
@@ -250,8 +253,14 @@ final class HeldBranches {
                 + Plurals.count(held, "prepared branch", "prepared branches")
                 + " of committed transactions, which 'nemcon incident list' shows. "
                 + (isOfSeveral(incident)
-                        ? "Decide each with 'nemcon tx resolve', and wait until an agent has finished it"
+                        ? "Decide each with 'nemcon tx resolve'"
+                                + (awaitsAgents ? ", and wait until an agent has finished it" : "")
                         : howToDeclare(incident));
+    }
+
+    private boolean isUndecided(IncidentInfo held) {
+        BranchId branch = BranchId.parse(held.branch());
+        return branch == null || isWaiting(held.resource(), branch.gtrid());
     }
 
     /** An older agent reports no held branch, and would commit them all as soon as the incident is closed. */
@@ -286,6 +295,10 @@ final class HeldBranches {
         Closing closing = incident.closing();
         if (closing != null) {
             return "incident " + declare.incident() + " was closed before, by " + closing.who() + ": " + closing.why();
+        }
+        if (!incident.suspends()) {
+            return "resource " + incident.resource() + " was not suspended by incident " + declare.incident()
+                    + ", and holds no branches: close the incident when you have corrected the data";
         }
         return ledger.resources.find(incident.resource()) == null
                 ? "resource " + incident.resource() + " has never had an agent: start one"

@@ -70,7 +70,12 @@ final class Incidents {
     @Nullable
     IncidentInfo seenAgain(SessionCommand.OpenIncident command, long nowMs) {
         Long id = bySubject.get(new Subject(command.kind(), command.resource(), command.branch()));
-        IncidentInfo before = id == null ? null : open.get(id);
+        return id == null ? null : seenAgain(id, nowMs);
+    }
+
+    @Nullable
+    IncidentInfo seenAgain(long id, long nowMs) {
+        IncidentInfo before = open.get(id);
         if (before == null) {
             return null;
         }
@@ -95,7 +100,9 @@ final class Incidents {
         }
         open.put(incident.incident(), incident);
         openBytes += Footprint.ofIncident(incident);
-        bySubject.put(Subject.of(incident), incident.incident());
+        if (incident.kind() != IncidentKind.RESOURCE_SET_BACK || incident.suspends()) { // See Losses for the others.
+            bySubject.put(Subject.of(incident), incident.incident());
+        }
         if (incident.isNotUndone()) {
             notUndone.put(incident.branch(), incident.incident());
         }
@@ -140,7 +147,7 @@ final class Incidents {
             return null;
         }
         openBytes -= Footprint.ofIncident(incident);
-        bySubject.remove(Subject.of(incident));
+        bySubject.remove(Subject.of(incident), id);
         notUndone.remove(incident.branch(), id);
         held.remove(incident.branch(), id);
         IncidentInfo settled = new IncidentInfo(
@@ -212,7 +219,7 @@ final class Incidents {
         return id == null ? null : open.get(id);
     }
 
-    /** Returns the open incident about this resource being set back; null if there is none. */
+    /** Returns the open incident that suspends this resource because it was set back; null if there is none. */
     @Nullable
     IncidentInfo setBack(ResourceName resource) {
         Long id = bySubject.get(new Subject(IncidentKind.RESOURCE_SET_BACK, resource, ""));

@@ -206,13 +206,22 @@ final class OperatorQueries {
         }
         return new TransactionDetail(
                 info,
-                unfinished == null ? OperatorRules.reportedBranches(ledger, gtrid) : unfinished.branches,
+                unfinished == null
+                        ? OperatorRules.reportedBranches(ledger, gtrid)
+                        : withoutPositions(unfinished.branches),
                 joined(unfinished == null ? ledger.joins.of(gtrid) : unfinished.joins),
                 resolution(gtrid),
                 ledger.incidents
                         .about(gtrid)
                         .limit(TransactionDetail.INCIDENTS_SHOWN_MAX)
                         .toList());
+    }
+
+    private static List<DecidedBranch> withoutPositions(List<DecidedBranch> branches) {
+        return branches.stream()
+                .map(branch -> new DecidedBranch(
+                        branch.resource(), branch.number(), branch.witness().withoutPosition()))
+                .toList();
     }
 
     private List<JoinedSession> joined(List<SessionId> sessions) {

@@ -54,6 +54,7 @@ final class OperatorRules {
             case OperatorCommand.CloseIncident close -> closeIncident(close);
             case OperatorCommand.DeclareRestore declare -> new HeldBranches(ledger).refusalOf(declare);
             case OperatorCommand.BindResource bind -> new PrimaryRules(ledger).refusalOf(bind);
+            case OperatorCommand.ChooseOnLoss choice -> new Losses(ledger).refusalOf(choice);
             case OperatorCommand.ReleaseLock release -> releaseLock(release);
             case OperatorCommand.RemoveResource remove -> new ResourceRemoval(ledger, remove).refusal();
             case OperatorCommand.RemoveInstance _, OperatorCommand.Note _ -> "";

@@ -2,14 +2,12 @@ package io.nemcon.core.ledger;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.Closing;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
-import io.nemcon.core.protocol.IncidentKind;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Outcome;
@@ -44,6 +42,7 @@ final class OperatorRunner {
             case OperatorCommand.CloseIncident close -> closeIncident(close);
             case OperatorCommand.DeclareRestore declare -> declareRestore(declare);
             case OperatorCommand.BindResource bind -> bindResource(bind);
+            case OperatorCommand.ChooseOnLoss choice -> chooseOnLoss(choice);
             case OperatorCommand.RemoveResource remove -> removeResource(remove);
             case OperatorCommand.RemoveInstance remove -> removeInstance(remove);
             case OperatorCommand.Note _ -> new Result.Done(); // keeps nothing: the audit has every command
@@ -140,24 +139,6 @@ final class OperatorRunner {
         ledger.wantAgentsOf(resources);
     }
 
-    /** Accepts the database as it is: a person knows what is lost, so its transaction numbers count anew. */
-    private void acceptAsItIs(ResourceName name) {
-        Resources.Resource resource = ledger.resources.find(name);
-        if (resource != null) {
-            resource.mark = 0;
-            resource.reached = Resources.NOWHERE;
-            resource.counters.forgetSteps();
-        }
-        OutcomePruning.scanAgain(ledger);
-        for (Session session : ledger.sessions.all()) {
-            if (session.alive()) {
-                session.runs.forgetNumbers(name);
-            } else {
-                session.runs.forget(name);
-            }
-        }
-    }
-
     /**
      * Takes the lock away. The next holder gets a higher token, so the session that had it can't commit under it any
      * more. If other sessions have joined transactions that may rely on it, their work may be seen before the decision:
@@ -210,8 +191,8 @@ final class OperatorRunner {
     private Result closeIncident(OperatorCommand.CloseIncident close) {
         IncidentInfo settled =
                 ledger.closeIncident(close.incident(), new Closing(command.who(), command.why(), ledger.timeMs));
-        if (settled != null && settled.kind() == IncidentKind.RESOURCE_SET_BACK) {
-            acceptAsItIs(settled.resource());
+        if (settled != null && settled.suspends()) {
+            new Losses(ledger).acceptAsItIs(settled.resource());
             new HeldBranches(ledger).closed(settled);
         }
         BranchId branch = settled == null ? null : BranchId.parse(settled.branch());
@@ -228,6 +209,11 @@ final class OperatorRunner {
 
     private Result bindResource(OperatorCommand.BindResource bind) {
         new PrimaryRules(ledger).bind(bind);
+        return new Result.Done();
+    }
+
+    private Result chooseOnLoss(OperatorCommand.ChooseOnLoss choice) {
+        new Losses(ledger).choose(choice);
         return new Result.Done();
     }
 

@@ -17,10 +17,12 @@ import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.RegistryQuery;
+import io.nemcon.core.protocol.Witness;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Answers queries from the current state. Lists are cut at {@link AnswerCodec#ROWS_MAX}, the oldest first. */
 final class QueryRunner {
@@ -38,6 +40,11 @@ final class QueryRunner {
                         outcomes.gtrids().stream().map(this::outcomeOf).toList());
             case Query.Unfinished unfinished -> workIn(unfinished.resource());
             case RestoreQuery.UnfinishedWhileHeld unfinished -> workIn(unfinished.resource());
+            case RestoreQuery.OnLoss question ->
+                new Answer.OnLoss(
+                        new Losses(ledger).isChosenToGoOn(question.resource()),
+                        ledger.version >= LedgerVersions.WITH_MARKER_POSITIONS);
+            case RestoreQuery.Marker question -> new Answer.Marker(markerOf(question));
             case RestoreQuery.MayCommit question -> {
                 HeldBranches held = new HeldBranches(ledger);
                 yield new Answer.Clearances(question.branches().stream()
@@ -186,6 +193,17 @@ final class QueryRunner {
                 resource != null && agent.equals(resource.active()),
                 workWaiting,
                 standing(name));
+    }
+
+    private Witness markerOf(RestoreQuery.Marker question) {
+        Transactions.Transaction unfinished = ledger.transactions.find(question.gtrid());
+        return Stream.ofNullable(unfinished)
+                .flatMap(transaction -> transaction.branches.stream())
+                .filter(branch ->
+                        branch.resource().equals(question.resource()) && branch.number() == question.branchNumber())
+                .map(DecidedBranch::witness)
+                .findFirst()
+                .orElse(Witness.NONE);
     }
 
     private Answer.Standing standing(ResourceName name) {

@@ -399,6 +399,10 @@ final class RequestRunner {
         if (outdated != null) {
             return outdated;
         }
+        long accepted = new Losses(ledger).tryGoOn(withReporter(command, alive.name));
+        if (accepted != 0) {
+            return new Result.IncidentOpened(accepted);
+        }
         IncidentInfo same = ledger.incidents.seenAgain(command, ledger.timeMs);
         if (same != null) {
             return new Result.IncidentOpened(same.incident());

@@ -60,6 +60,9 @@ final class Resources {
 
         RestoreReview review = RestoreReview.NONE;
 
+        /** See {@link Losses}. */
+        boolean workGoesOnAfterLoss;
+
         final PrimaryBinding binding = new PrimaryBinding();
 
         final CommitCounters counters = new CommitCounters();
@@ -193,6 +196,9 @@ final class Resources {
             }
             resource.reportsOwed.forEach(hash::add);
             resource.review.hashInto(hash);
+            if (resource.workGoesOnAfterLoss) {
+                hash.add(1);
+            }
             resource.binding.hashInto(hash);
             resource.counters.hashInto(hash);
             if (!resource.reached.equals(NOWHERE)) {

@@ -78,8 +78,11 @@ final class ServerRestarts {
                     + ", but a branch that was committed before had number " + loss.committed()
                     + ": the changes of its transactions from " + loss.first() + " on are missing. If another database"
                     + " was down or had no agent when this one came back, this one may have taken new work since";
-            DeciderRunner.open(
-                    ledger, new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence));
+            SessionCommand.OpenIncident report =
+                    new SessionCommand.OpenIncident(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence);
+            if (new Losses(ledger).tryGoOn(report) == 0) {
+                DeciderRunner.open(ledger, report);
+            }
         }
     }
 

@@ -153,6 +153,22 @@ enum SnapshotSection {
             ledger.lastServiceEndIndex = in.readVar();
             ledger.sessions.all().forEach(session -> session.service = SessionCommand.DescribeService.readFrom(in));
         }
+    },
+    ON_LOSS {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.resources.all().stream().anyMatch(resource -> resource.workGoesOnAfterLoss);
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> out.writeBoolean(resource.workGoesOnAfterLoss));
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.resources.all().forEach(resource -> resource.workGoesOnAfterLoss = in.readBoolean());
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

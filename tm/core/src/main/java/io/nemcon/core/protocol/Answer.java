@@ -29,6 +29,8 @@ public sealed interface Answer
                 Answer.Status,
                 Answer.Group,
                 Answer.JoinKeys,
+                Answer.OnLoss,
+                Answer.Marker,
                 Answer.Agents,
                 Answer.Clearances,
                 LockAnswer,
@@ -131,6 +133,17 @@ public sealed interface Answer
 
         /** Prefix of the evidence where a branch is held in a restored database. */
         public static final String HELD = "held after a restore: ";
+
+        /** Prefix of the evidence where a database has lost commits, and an operator has chosen not to suspend it. */
+        public static final String WORK_GOES_ON = "work goes on: ";
+
+        /** Part of the evidence of lost commits, which is followed by an instant. */
+        public static final String COMPLETE_UNTIL = "; it has all commits up to ";
+
+        /** Whether applications cannot use the incident's database while it is open. */
+        public boolean suspends() {
+            return kind == IncidentKind.RESOURCE_SET_BACK && !evidence.startsWith(WORK_GOES_ON);
+        }
 
         /** Part of the evidence where a foreign branch may be that of a ledger that was lost. */
         public static final String OTHER_LEDGER = "Nemcon group or embedded ledger that uses the same resource name";
@@ -307,6 +320,17 @@ public sealed interface Answer
 
     /** Answers {@link Query.JoinKeys}: whether all nodes and applications of the group know join keys. */
     record JoinKeys(boolean knownToAll) implements Answer {}
+
+    /**
+     * Answers {@link Query.RestoreQuery.OnLoss}.
+     *
+     * @param workGoesOn see {@link OperatorCommand.ChooseOnLoss}
+     * @param takesPositions whether witnesses may have log positions, because every node hides them from older agents
+     */
+    record OnLoss(boolean workGoesOn, boolean takesPositions) implements Answer {}
+
+    /** Answers {@link Query.RestoreQuery.Marker}; {@link Witness#NONE} if the branch is finished. */
+    record Marker(Witness witness) implements Answer {}
 
     /** Answers {@link Query.Agents}: one row for each resource, in the order of the question. */
     record Agents(List<AgentState> agents) implements Answer {

@@ -40,6 +40,8 @@ public final class AnswerCodec {
     private static final int AGENTS = 41;
     private static final int CLEARANCES = 42; // 43 to 45 are in PrimaryCodec
     private static final int JOIN_KEYS = 46;
+    private static final int ON_LOSS = 47;
+    private static final int MARKER = 48;
 
     private AnswerCodec() {}
 
@@ -83,6 +85,10 @@ public final class AnswerCodec {
                 out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
             case Answer.Group group ->
                 out.writeByte(GROUP).writeLong(group.group().bits()).writeInt(group.incarnation());
+            case Answer.OnLoss choice ->
+                out.writeByte(ON_LOSS).writeBoolean(choice.workGoesOn()).writeBoolean(choice.takesPositions());
+            case Answer.Marker marker ->
+                out.writeByte(MARKER).writeString(marker.witness().evidence());
             case Answer.JoinKeys keys -> out.writeByte(JOIN_KEYS).writeBoolean(keys.knownToAll());
             case Answer.Agents agents -> writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
             case Answer.Clearances cleared -> writeList(out.writeByte(CLEARANCES), cleared.clearances(), Enums::write);
@@ -135,6 +141,8 @@ public final class AnswerCodec {
             case REHEARSED -> new Answer.Rehearsed(in.readString());
             case STANDING -> new Answer.Standing(in.readVar(), in.readVar());
             case GROUP -> new Answer.Group(new GroupId(in.readLong()), in.readInt());
+            case ON_LOSS -> new Answer.OnLoss(in.readBoolean(), in.readBoolean());
+            case MARKER -> new Answer.Marker(new Witness(in.readString()));
             case JOIN_KEYS -> new Answer.JoinKeys(in.readBoolean());
             case AGENTS -> new Answer.Agents(readList(in, AnswerCodec::readAgent));
             case CLEARANCES -> new Answer.Clearances(readList(in, from -> Enums.read(from, Clearance.values())));

@@ -53,7 +53,7 @@ public final class CommandCodec {
     private static final int DESCRIBE_SERVICE = 30;
     private static final int SCANNED = 20;
     private static final int OPEN_INCIDENT = 21;
-    private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 38 and 44 in OperatorCodec
+    private static final int EXPIRE_INSTANCES = 54; // 50 to 53 are in RegistryCodec, 32 to 39 and 44 in OperatorCodec
     private static final int UPDATE_FOREIGN = 55;
     private static final int ACQUIRE = 40;
     private static final int RELEASE = 41;
@@ -175,6 +175,7 @@ public final class CommandCodec {
                     OperatorCodec.REMOVE_INSTANCE,
                     OperatorCodec.DECLARE_RESTORE,
                     OperatorCodec.BIND_RESOURCE,
+                    OperatorCodec.CHOOSE_ON_LOSS,
                     OperatorCodec.NOTE ->
                 new Command.FromOperator(in.readString(), in.readString(), OperatorCodec.read(tag, in));
             default ->

@@ -21,8 +21,8 @@ public enum IncidentKind {
     RESOURCE_NOT_SCANNED,
     /**
      * The database is in an older state than before, as after a backup was restored: what came after that state is
-     * lost. Found by the transaction numbers of decided branches; about no branch. While it is open, no transaction
-     * with a branch there is committed.
+     * lost. It is about no branch. While it is open, no transaction with a branch there is committed, unless an
+     * operator has chosen otherwise ({@link OperatorCommand.ChooseOnLoss}).
      */
     RESOURCE_SET_BACK
 }

@@ -45,7 +45,9 @@ import java.util.stream.Collectors;
  *     then logged after the leader has admitted them ({@link SessionCommand.DescribeService}); the minimum time of a
  *     lock outlasts its session ({@link LockCommand.Reserve})
  * 15  fencing tokens are above the time at which the newest session was opened, in microseconds; a logical copy
- *     may replace a database ({@link DeciderCommand.Moved})
+ *     may replace a database ({@link DeciderCommand.Moved}); work may go on after a loss
+ *     ({@link OperatorCommand.ChooseOnLoss}); a restore incident may be closed once its held transactions are decided;
+ *     a {@link Witness} may have a log position
  * </pre>
  *
  * <p>A release needs a new version if it writes something that the release before would stop at, or would apply in
@@ -147,6 +149,12 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a complete logical copy may replace a database without an operator. */
     public static final int WITH_MOVES = 15;
 
+    /** Since this version work can go on after a loss without an operator, or without a wait for agents. */
+    public static final int WITH_QUICK_RESUMPTION = 15;
+
+    /** Since this version a witness may have a log position, which only {@link Query.RestoreQuery.Marker} shows. */
+    public static final int WITH_MARKER_POSITIONS = 15;
+
     /**
      * The version of the oldest release that this one works with. A node that knows less is refused, so a group can
      * use this version without having heard from every member. Clients and agents need it.
@@ -160,6 +168,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
         if (command instanceof Command.FromOperator operator) {
             if (operator.body() instanceof OperatorCommand.DeclareRestore) {
                 return WITH_HELD_BRANCHES;
+            }
+            if (operator.body() instanceof OperatorCommand.ChooseOnLoss) {
+                return WITH_QUICK_RESUMPTION;
             }
             if (operator.body() instanceof OperatorCommand.BindResource) {
                 return WITH_PRIMARIES;

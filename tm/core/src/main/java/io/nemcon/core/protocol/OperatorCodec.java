@@ -19,6 +19,7 @@ final class OperatorCodec {
     static final int REMOVE_INSTANCE = 36;
     static final int DECLARE_RESTORE = 37;
     static final int BIND_RESOURCE = 38;
+    static final int CHOOSE_ON_LOSS = 39;
 
     private OperatorCodec() {}
 
@@ -31,6 +32,8 @@ final class OperatorCodec {
             case REMOVE_RESOURCE ->
                 new OperatorCommand.RemoveResource(new ResourceName(in.readString()), in.readBoolean());
             case BIND_RESOURCE -> new OperatorCommand.BindResource(new ResourceName(in.readString()), in.readVar());
+            case CHOOSE_ON_LOSS ->
+                new OperatorCommand.ChooseOnLoss(new ResourceName(in.readString()), in.readBoolean());
             case RELEASE_LOCK -> new OperatorCommand.ReleaseLock(new LockName(in.readString()), in.readVar());
             case REMOVE_INSTANCE -> new OperatorCommand.RemoveInstance(RegistryCodec.readKey(in), in.readLong());
             case NOTE -> new OperatorCommand.Note(in.readString(), in.readString(), in.readBoolean(), in.readString());
@@ -56,6 +59,10 @@ final class OperatorCodec {
                 begin(out, BIND_RESOURCE, from)
                         .writeString(bind.resource().value())
                         .writeVar(bind.server());
+            case OperatorCommand.ChooseOnLoss choice ->
+                begin(out, CHOOSE_ON_LOSS, from)
+                        .writeString(choice.resource().value())
+                        .writeBoolean(choice.workGoesOn());
             case OperatorCommand.ReleaseLock release ->
                 begin(out, RELEASE_LOCK, from)
                         .writeString(release.lock().value())

@@ -33,6 +33,14 @@ public sealed interface OperatorCommand {
     record DeclareRestore(long incident, RestoreScope scope) implements OperatorCommand {}
 
     /**
+     * Chooses what happens when a database is found to have lost commits.
+     *
+     * @param workGoesOn whether it is accepted as it is at once, as if only this database had been restored. Otherwise it
+     *     is suspended, which is the default. An incident is opened in either case
+     */
+    record ChooseOnLoss(ResourceName resource, boolean workGoesOn) implements OperatorCommand {}
+
+    /**
      * Takes a lock away from its holders, with everything else that was claimed together with it. Transactions that are
      * being committed keep it until they are finished, and so do joined ones until they are decided.
      *

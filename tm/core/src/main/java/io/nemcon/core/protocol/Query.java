@@ -187,6 +187,12 @@ public sealed interface Query
          */
         record UnfinishedWhileHeld(ResourceName resource) implements RestoreQuery {}
 
+        /** Asks what happens if the database loses commits. Answered with {@link Answer.OnLoss}. */
+        record OnLoss(ResourceName resource) implements RestoreQuery {}
+
+        /** Asks for the whole witness of an unfinished branch. Answered with {@link Answer.Marker}. */
+        record Marker(ResourceName resource, Gtrid gtrid, int branchNumber) implements RestoreQuery {}
+
         /** Asks whether these prepared branches may be committed. Answered with {@link Answer.Clearances}. */
         record MayCommit(ResourceName resource, List<BranchId> branches) implements RestoreQuery {
             public MayCommit {

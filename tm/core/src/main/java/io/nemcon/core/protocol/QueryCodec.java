@@ -34,7 +34,7 @@ public final class QueryCodec {
     private static final int AWAITED = 22;
     private static final int SEARCH = 17;
     private static final int GROUP = 40;
-    private static final int AGENTS = 41; // 42 and 43 are in RestoreCodec
+    private static final int AGENTS = 41; // 42, 43, 48 and 49 are in RestoreCodec
     private static final int JOIN_KEYS = 47;
 
     private QueryCodec() {}
@@ -146,7 +146,10 @@ public final class QueryCodec {
                         DeciderCodec.ALIASES,
                         DeciderCodec.COUNTERS,
                         DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
-                case RestoreCodec.UNFINISHED_WHILE_HELD, RestoreCodec.MAY_COMMIT -> RestoreCodec.read(tag, in);
+                case RestoreCodec.UNFINISHED_WHILE_HELD,
+                        RestoreCodec.MAY_COMMIT,
+                        RestoreCodec.ON_LOSS,
+                        RestoreCodec.MARKER -> RestoreCodec.read(tag, in);
                 default -> decodeOperators(tag, in);
             };
         } catch (IllegalArgumentException badValue) {

@@ -4,7 +4,8 @@ package io.nemcon.core.protocol;
  * Evidence inside a database that a branch committed, in a form that only that database's adapter understands; empty if
  * there is none. On PostgreSQL it is the transaction id, read before PREPARE was acknowledged. From version 2 of the
  * ledger on, the server's timeline follows after a slash, because another timeline gives the ids of lost transactions
- * out again.
+ * out again. From version 15 on, a position in the server's log may follow after an at sign: a standby that had reached it
+ * knows the id.
  */
 public record Witness(String evidence) {
 
@@ -15,6 +16,9 @@ public record Witness(String evidence) {
 
     /** Prefix of {@link #UNDO} followed by the number of the branch's local transaction. */
     private static final String UNDO_NUMBERED = "undo ";
+
+    /** Prefix of the witness of a message broker's branch. */
+    private static final String BROKER = "broker ";
 
     /** Characters in a commit marker. */
     public static final int LENGTH_MAX = 128;
@@ -38,6 +42,31 @@ public record Witness(String evidence) {
         return evidence.equals(UNDO.evidence) || evidence.startsWith(UNDO_NUMBERED);
     }
 
+    /**
+     * Returns the witness of a branch in a message broker, which keeps no evidence of single commits.
+     *
+     * @param run one word that identifies the broker's run from before the prepare until its next restart
+     * @param destinations for operators; cut to the limit
+     */
+    public static Witness broker(String run, String destinations) {
+        String text = BROKER + run + " " + destinations.replace(';', ',');
+        return new Witness(text.substring(0, Math.min(text.length(), LENGTH_MAX)));
+    }
+
+    public boolean isOfBroker() {
+        return evidence.startsWith(BROKER) && evidence.indexOf(' ', BROKER.length()) >= 0;
+    }
+
+    /** For a witness that {@link #isOfBroker}. */
+    public String brokerRun() {
+        return evidence.substring(BROKER.length(), evidence.indexOf(' ', BROKER.length()));
+    }
+
+    /** For a witness that {@link #isOfBroker}. */
+    public String destinations() {
+        return evidence.substring(evidence.indexOf(' ', BROKER.length()) + 1);
+    }
+
     /** Most digits of a transaction number; a longer text is not one. */
     private static final int DIGITS_MAX = 18;
 
@@ -46,6 +75,12 @@ public record Witness(String evidence) {
         int slash = evidence.indexOf('/');
         Witness bare = slash < 0 ? this : new Witness(evidence.substring(0, slash));
         return bare.number() > 0 ? bare : this;
+    }
+
+    /** Returns the witness without its log position, which agents of earlier releases do not understand. */
+    public Witness withoutPosition() {
+        int at = evidence.indexOf('@');
+        return at < 0 || withoutTimeline().equals(this) ? this : new Witness(evidence.substring(0, at));
     }
 
     /** Returns the transaction's number; 0 if the witness has none, or has a timeline. */

@@ -7,8 +7,6 @@ import io.nemcon.core.text.Durations;
 /** The texts of incidents about branches, for the operator who has to resolve them. */
 final class IncidentMessages {
 
-    static final String NO_COMMIT_MARKER = "it has no commit marker";
-
     private IncidentMessages() {}
 
     static String decisionForgotten(Listed branch) {
@@ -36,7 +34,20 @@ final class IncidentMessages {
                 + branch.witness().evidence() + "'";
     }
 
+    static String noCommitMarker(UnfinishedBranch branch) {
+        return "it has no commit marker" + destinationsOf(branch);
+    }
+
+    private static String destinationsOf(UnfinishedBranch branch) {
+        return branch.witness().isOfBroker() && !branch.witness().destinations().isEmpty()
+                ? ", and its messages concern " + branch.witness().destinations()
+                : "";
+    }
+
     static String unknownCommitMarker(UnfinishedBranch branch) {
+        if (branch.witness().isOfBroker()) {
+            return "the broker may have restarted since the prepare" + destinationsOf(branch);
+        }
         return "the database does not know its commit marker '"
                 + branch.witness().evidence() + "'";
     }

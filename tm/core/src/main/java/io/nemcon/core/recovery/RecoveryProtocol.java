@@ -543,8 +543,11 @@ public final class RecoveryProtocol {
             return; // This agent has no undo log, so it cannot verify the rollback.
         } else if (entry.decision() == Decision.ABORT || acknowledgedCommits.contains(entry.branch())) {
             reports.addFinishedBranch(entry.branch());
+        } else if (!entry.ownerAlive() && entry.witness().isOfBroker()) {
+            // A living owner knows more: it reports the commit, or has been told that the branch is gone.
+            markerChecks.add(new RecoveryStep.AskWitness(entry.branch(), entry.witness()));
         } else if (!entry.ownerAlive() || entry.decidedAgoMs() >= PRESUMED_LOST_AFTER_MS) {
-            reportLostOnSecondFinding(entry.branch(), IncidentMessages.NO_COMMIT_MARKER);
+            reportLostOnSecondFinding(entry.branch(), IncidentMessages.noCommitMarker(entry));
         }
     }
 

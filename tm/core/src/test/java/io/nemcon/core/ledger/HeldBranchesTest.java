@@ -277,6 +277,80 @@ class HeldBranchesTest {
         assertThat(SnapshotSection.neededBy(ledger)).doesNotContain(SnapshotSection.HELD_BRANCHES);
     }
 
+    @Test
+    void theIncidentCanBeClosedWithoutAnAgentOnceEachHeldTransactionIsDecided() {
+        start(LedgerVersions.WITH_QUICK_RESUMPTION);
+        Gtrid committed = finished(1);
+        Gtrid rolledBack = finished(2);
+        long restore = restored(ORDERS);
+        reportHeld(ORDERS, committed, "");
+        reportHeld(ORDERS, rolledBack, "");
+        declare(restore, SEVERAL_DATABASES);
+        resolve(committed, Decision.COMMIT);
+        assertRefused(close(restore), "holds 1 prepared branch");
+        resolve(rolledBack, Decision.ABORT);
+
+        assertThat(close(restore)).isEqualTo(DONE);
+
+        assertThat(clearance(ORDERS, committed)).isEqualTo(Clearance.COMMIT);
+        assertThat(clearance(ORDERS, rolledBack)).isEqualTo(Clearance.HOLD);
+        finish(ORDERS, committed);
+        finish(ORDERS, rolledBack);
+        assertThat(openIncidents()).isEmpty();
+    }
+
+    @Test
+    void ifAnOperatorHasChosenThatALossOpensAnIncidentAndSuspendsNothing() {
+        start(LedgerVersions.WITH_QUICK_RESUMPTION);
+        Gtrid tx = finished(1);
+        assertThat(asOperator(new OperatorCommand.ChooseOnLoss(ORDERS, true))).isEqualTo(DONE);
+
+        long loss = restored(ORDERS);
+
+        assertThat(restored(ORDERS)).as("the report of another process").isEqualTo(loss);
+        assertThat(openIncidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.kind()).isEqualTo(IncidentKind.RESOURCE_SET_BACK);
+            assertThat(incident.suspends()).isFalse();
+            assertThat(incident.reports()).isEqualTo(2);
+        });
+        assertThat(clearance(ORDERS, tx)).isEqualTo(Clearance.COMMIT);
+        commit(2);
+        assertRefused(declare(loss, ONLY_THIS_DATABASE), "was not suspended");
+        request(new DeciderCommand.Counted(
+                ORDERS, new Answer.PrimaryAnswer.Counter(app, 1, 1, 1, 1, 1), true, List.of()));
+        assertThat(restored(ORDERS)).as("a loss after further work").isNotEqualTo(loss);
+        restored(STOCK);
+        assertThat(clearance(STOCK, tx)).isEqualTo(Clearance.HOLD_AND_REPORT);
+    }
+
+    @Test
+    void theChoiceEndsNoSuspensionAndClosingItsIncidentEndsNoLaterOne() {
+        start(LedgerVersions.WITH_QUICK_RESUMPTION);
+        Gtrid tx = finished(1);
+        asOperator(new OperatorCommand.ChooseOnLoss(ORDERS, true));
+        long accepted = restored(ORDERS);
+        asOperator(new OperatorCommand.ChooseOnLoss(ORDERS, false));
+        long suspending = restored(ORDERS);
+        reportHeld(ORDERS, tx, "");
+        asOperator(new OperatorCommand.ChooseOnLoss(ORDERS, true));
+
+        assertThat(restored(ORDERS)).isEqualTo(suspending).isNotEqualTo(accepted);
+        assertThat(close(accepted)).isEqualTo(DONE);
+        assertThat(clearance(ORDERS, tx)).isEqualTo(Clearance.HOLD);
+    }
+
+    @Test
+    void onlyTheQuestionThatOlderAgentsDoNotAskShowsTheLogPositionOfAMarker() {
+        start(LedgerVersions.WITH_MARKER_POSITIONS);
+        Witness whole = new Witness("1915/1@0/16B3748");
+        request(new SessionCommand.Decide(
+                gtrid(1), Decision.COMMIT, Reason.NONE, List.of(new DecidedBranch(ORDERS, 0, whole))));
+
+        assertThat(ledger.answer(new RestoreQuery.Marker(ORDERS, gtrid(1), 0))).isEqualTo(new Answer.Marker(whole));
+        assertThat(((Answer.TransactionDetail) ledger.answer(new Query.Transaction(gtrid(1)))).left())
+                .containsExactly(new DecidedBranch(ORDERS, 0, new Witness("1915/1")));
+    }
+
     private void start() {
         start(LedgerVersions.WITH_HELD_BRANCHES);
     }

@@ -550,7 +550,7 @@ final class NaiveLedger {
             case OperatorCommand.ReleaseLock _ -> throw new UnsupportedOperationException("no locks here");
             case OperatorCommand.RemoveInstance _ ->
                 throw new AssertionError("no operator of the random log removes an instance");
-            case OperatorCommand.BindResource _, OperatorCommand.DeclareRestore _ ->
+            case OperatorCommand.BindResource _, OperatorCommand.DeclareRestore _, OperatorCommand.ChooseOnLoss _ ->
                 throw new UnsupportedOperationException("no database is bound or restored here: " + command);
         };
     }

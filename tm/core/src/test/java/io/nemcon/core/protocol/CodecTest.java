@@ -43,8 +43,8 @@ class CodecTest {
             new Codec<>("entry", 1, CodecTest::entry, EntryCodec::encode, EntryCodec::decode),
             new Codec<>("vote", 1, RandomMessages::vote, JoinedVote::toBytes, JoinedVote::fromBytes),
             new Codec<>("result", 18, RandomMessages::result, ResultCodec::encode, ResultCodec::decode),
-            new Codec<>("query", 33, RandomMessages::query, QueryCodec::encode, QueryCodec::decode),
-            new Codec<>("answer", 25, RandomMessages::answer, AnswerCodec::encode, AnswerCodec::decode),
+            new Codec<>("query", 35, RandomMessages::query, QueryCodec::encode, QueryCodec::decode),
+            new Codec<>("answer", 27, RandomMessages::answer, AnswerCodec::encode, AnswerCodec::decode),
             new Codec<>("change", 3, RandomMessages::change, CodecTest::encodeChange, CodecTest::decodeChange));
 
     private static byte[] encodeChange(Change change) {
@@ -249,9 +249,9 @@ class CodecTest {
         IntStream.range(0, 2_000).forEach(i -> tags.add((int) CommandCodec.encode(words.command())[0]));
         assertThat(tags)
                 .containsExactly(
-                        1, 2, 3, 4, 5, 6, 7, 8, 16, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 32, 33, 34, 35, 37, 38, 40,
-                        41, 42, 43, 44, 45, 46, 47, 48, 50, 51, 52, 53, 54, 55, 60, 61, 62, 63, 66, 67, 68, 69, 70, 72,
-                        73, 74);
+                        1, 2, 3, 4, 5, 6, 7, 8, 16, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 32, 33, 34, 35, 37, 38, 39,
+                        40, 41, 42, 43, 44, 45, 46, 47, 48, 50, 51, 52, 53, 54, 55, 60, 61, 62, 63, 66, 67, 68, 69, 70,
+                        72, 73, 74);
         assertThat(CommandCodec.encode(new Command.LeaderStarted())).containsExactly(2);
         assertThat(ResultCodec.encode(new Result.Decided(Outcome.FORGOTTEN, Reason.OPERATOR)))
                 .containsExactly(5, 3, 8);

@@ -55,7 +55,8 @@ final class RandomMessages {
     }
 
     private Command.FromOperator operatorCommand() {
-        OperatorCommand body = switch (random.nextInt(7)) {
+        OperatorCommand body = switch (random.nextInt(8)) {
+            case 7 -> new OperatorCommand.ChooseOnLoss(resource(), random.nextBoolean());
             case 6 -> new OperatorCommand.BindResource(resource(), number());
             case 5 -> new OperatorCommand.DeclareRestore(number(), any(RestoreScope.values()));
             case 4 -> new OperatorCommand.Note("x" + text(49), text(300), random.nextBoolean(), text(500));
@@ -266,7 +267,9 @@ final class RandomMessages {
     }
 
     Query query() {
-        return switch (random.nextInt(33)) {
+        return switch (random.nextInt(35)) {
+            case 34 -> new RestoreQuery.Marker(resource(), gtrid(), random.nextInt());
+            case 33 -> new RestoreQuery.OnLoss(resource());
             case 32 -> new Query.JoinKeys();
             case 31 -> new DeciderQuery.Counters(resource());
             case 29 -> new DeciderQuery.Servers(resource(), random.nextBoolean() ? null : session());
@@ -307,7 +310,9 @@ final class RandomMessages {
     }
 
     Answer answer() {
-        return switch (random.nextInt(25)) {
+        return switch (random.nextInt(27)) {
+            case 26 -> new Answer.Marker(decided().witness());
+            case 25 -> new Answer.OnLoss(random.nextBoolean(), random.nextBoolean());
             case 24 -> new Answer.JoinKeys(random.nextBoolean());
             case 23 ->
                 new PrimaryAnswer.Counters(

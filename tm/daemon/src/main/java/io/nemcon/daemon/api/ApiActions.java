@@ -2,6 +2,7 @@ package io.nemcon.daemon.api;
 
 import io.nemcon.admin.InstanceRemoval;
 import io.nemcon.admin.RestoreDeclaration;
+import io.nemcon.admin.Resumption;
 import io.nemcon.admin.group.ActionJson;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.CloseAction;
@@ -24,6 +25,7 @@ import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.server.members.MemberRequest.Verb;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -88,6 +90,19 @@ final class ApiActions {
         RestoreDeclaration declaration = RestoreDeclaration.run(
                 client, ask.operator(), ask.nameAsNumber(), oneOf(SCOPES, ask, "scope"), ask.isDryRun());
         return answer(ask, declaration.refusal(), declaration.json());
+    }
+
+    static HttpAnswer resume(ApiAsk ask, GroupClient client)
+            throws AskFailedException, IOException, InterruptedException {
+        RestoreScope scope = oneOf(SCOPES, ask, "scope");
+        Resumption resumption = Resumption.run(
+                client,
+                ask.operator(),
+                Resumption.lossesOf(client, List.of(ask.nameAsNumber())),
+                scope,
+                TxId.decisions(client, ask.list("commit"), ask.list("rollback")),
+                ask.isDryRun());
+        return answer(ask, resumption.refusal(), resumption.json());
     }
 
     static HttpAnswer release(ApiAsk ask, GroupClient client)

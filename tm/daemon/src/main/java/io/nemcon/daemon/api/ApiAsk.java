@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The checked fields of a request: all are known, and each comes once. */
@@ -83,6 +84,11 @@ final class ApiAsk {
     /** Returns a text; empty if it is missing. */
     String text(String field) {
         return fields.getOrDefault(field, "");
+    }
+
+    /** Returns the parts of a text that are separated by commas. */
+    List<String> list(String field) {
+        return text(field).isEmpty() ? List.of() : List.of(text(field).split(",", -1));
     }
 
     boolean flag(String field) {

@@ -160,6 +160,7 @@ final class ApiOperations {
                         "after",
                         "limit"),
                 post("/transactions/{tx}/resolve", ApiActions::resolve, ActionJson.ResolveRequest.class),
+                post("/incidents/{incident}/resume", ApiActions::resume, ActionJson.ResumeRequest.class),
                 post("/incidents/{incident}/restored", ApiActions::declareRestore, ActionJson.RestoreRequest.class),
                 post("/incidents/{incident}/close", ApiActions::close, ActionJson.Request.class),
                 post("/locks/{lock}/release", ApiActions::release, ActionJson.Request.class),

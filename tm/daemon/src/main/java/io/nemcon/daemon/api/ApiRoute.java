@@ -89,6 +89,8 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             ActionJson.TransferRequest.class,
             ActionJson.Resolved.class,
             ActionJson.Closed.class,
+            ActionJson.ResumeRequest.class,
+            ActionJson.Resumed.class,
             ActionJson.RestoreRequest.class,
             ActionJson.RestoreDeclared.class,
             ActionJson.Released.class,

@@ -27,6 +27,8 @@ function about(words, subject, options) {
 export const commands = {
     resolve: (tx, verb) => `nemcon tx resolve ${tx} ${verb} ${REASON}`,
     restored: (incident, scope) => `nemcon incident restored ${incident} --${scope} ${REASON}`,
+    resume: (incident, { scope, commit, rollback }) => [`nemcon incident resume ${incident}`, scope && `--${scope}`,
+        commit && `--commit ${commit}`, rollback && `--rollback ${rollback}`, REASON].filter(Boolean).join(" "),
     close: (incident) => `nemcon incident close ${incident} ${REASON}`,
     release: (lock) => about("nemcon lock release", lock, `--force ${REASON}`),
     remove: (resource, settled) => about("nemcon resource remove", resource, settled ? `--settled ${REASON}` : REASON),

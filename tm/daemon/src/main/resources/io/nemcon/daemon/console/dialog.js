@@ -28,9 +28,10 @@ export function open(title, view) {
  * @property {string} verb of the button that does it
  * @property {*} effect what it brings about
  * @property {string} path of the API
- * @property {object} body of the request, without reason and person
+ * @property {object|(answers) => object} body of the request, without reason and person
+ * @property {(answers) => {name: string, label: string, options: string[][]}[]} [questions] that have to be answered first
  * @property {(answer) => string} [foresee] says more of the group's answer to a dry run
- * @property {(option: boolean) => string} command that does the same in a terminal
+ * @property {(option: boolean, answers) => string} command that does the same in a terminal
  * @property {boolean} [final] whether it can't be taken back
  * @property {{name: string, label: string}} [option]
  * @property {string} done what is said afterwards
@@ -48,28 +49,53 @@ export function decide(change, person, done) {
     let failed = null;
     let busy = false;
     let option = false;
+    let asked = 0;
+    const answers = {};
+    const questions = () => change.questions?.(answers) ?? [];
 
     const body = (dryRun, why, who) => ({
-        ...change.body,
+        ...(typeof change.body === "function" ? change.body(answers) : change.body),
         ...(change.option && { [change.option.name]: option }),
         ...(person ? {} : { who }),
         why,
         dryRun,
     });
 
-    const rehearse = async (draw) => {
-        rehearsed = null;
-        draw();
+    const dryRun = async () => {
+        if (questions().some((question) => !answers[question.name])) {
+            return { level: "off", text: "waits for your answers" };
+        }
         try {
             const answer = await post(change.path, body(true, "dry run", "dry run"));
-            rehearsed = answer.refusal
+            return answer.refusal
                 ? { level: "bad", text: `Would be refused: ${answer.refusal}` }
                 : { level: "ok", text: change.foresee?.(answer) || "Would be accepted." };
         } catch (problem) {
-            rehearsed = { level: "bad", text: problem.message };
+            return { level: "bad", text: problem.message };
         }
-        draw();
     };
+
+    const rehearse = async (draw) => {
+        const number = ++asked;
+        rehearsed = null;
+        draw();
+        const result = await dryRun();
+        if (number === asked) {
+            rehearsed = result;
+            draw();
+        }
+    };
+
+    const ask = ({ name, label, options }, draw) => h("fieldset", { key: name }, h("legend", {}, label),
+        options.map(([value, text]) => h("label", { class: "option" }, h("input", {
+            type: "radio",
+            checked: answers[name] === value,
+            name,
+            onchange: () => {
+                answers[name] = value;
+                rehearse(draw);
+            },
+        }), text)));
 
     const submit = async (event, draw, close) => {
         event.preventDefault();
@@ -98,6 +124,7 @@ export function decide(change, person, done) {
 
     const view = (draw, close) => h("form", { onsubmit: (event) => submit(event, draw, close) },
         h("p", {}, change.effect, change.final && h("strong", {}, " This is final.")),
+        h("div", {}, questions().map((question) => ask(question, draw))),
         change.option && h("label", { class: "option" }, h("input", {
             type: "checkbox",
             onchange: (event) => {
@@ -113,7 +140,7 @@ export function decide(change, person, done) {
         !person && h("label", {}, h("span", {}, "Your name, recorded in the audit log"),
             h("input", { name: "who", required: true, maxlength: WHO_MAX, value: localStorage.getItem(WHO) ?? "" })),
         failed && h("p", { class: "outcome bad", role: "alert" }, icon("bad"), h("span", {}, failed)),
-        h("details", {}, h("summary", {}, "In a terminal"), command(change.command(option))),
+        h("details", {}, h("summary", {}, "In a terminal"), command(change.command(option, answers))),
         h("div", { class: "buttons" },
             button("Cancel", close),
             h("button", { type: "submit", class: "main", disabled: busy || rehearsed?.level !== "ok" },

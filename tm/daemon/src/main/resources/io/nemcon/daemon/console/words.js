@@ -62,8 +62,6 @@ export function closing(incident) {
         case "FORGOTTEN_BRANCH":
         case "FOREIGN_BRANCH":
             return "Its branch counts as finished, and is reported again if it is still prepared.";
-        case "RESOURCE_SET_BACK":
-            return `Transactions can commit in ${incident.resource} again.`;
         case "RESOURCE_NOT_SCANNED":
             return "It is reported again until an agent has scanned the database.";
         default:

@@ -218,6 +218,18 @@ class ApiRouteTest {
     }
 
     @Test
+    void oneRequestResumesADatabase() throws Exception {
+        node.committed(1);
+        String incident = "/incidents/" + node.report(IncidentKind.RESOURCE_SET_BACK, "", "older");
+        assertThat((String) ApiJson.at(caller.get(incident), "loss", "summary")).contains("Nothing in orders shows");
+
+        caller.post(incident + "/resume", "{'scope':'only-this-database'," + WHY + "}");
+
+        assertThat(caller.status).isEqualTo(200);
+        assertThat((Object) ApiJson.at(caller.get(incident), "closing")).isNotNull();
+    }
+
+    @Test
     void incidentsAreListedShownAndClosed() throws Exception {
         long incident = node.report(IncidentKind.LOST_BRANCH, node.committed(1) + "-cea6b13840ee1f1d00000000", "gone");
         String close = "/incidents/" + incident + "/close";

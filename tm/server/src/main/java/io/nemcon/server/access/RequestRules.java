@@ -83,6 +83,8 @@ public final class RequestRules {
             Map.entry(DeciderQuery.Aliases.class, READERS),
             Map.entry(RestoreQuery.UnfinishedWhileHeld.class, EVERYBODY),
             Map.entry(RestoreQuery.MayCommit.class, EVERYBODY),
+            Map.entry(RestoreQuery.Marker.class, EVERYBODY),
+            Map.entry(RestoreQuery.OnLoss.class, EVERYBODY),
             Map.entry(LockQuery.Locks.class, EVERYBODY),
             Map.entry(LockQuery.Claims.class, EVERYBODY),
             Map.entry(RegistryQuery.Services.class, EVERYBODY),

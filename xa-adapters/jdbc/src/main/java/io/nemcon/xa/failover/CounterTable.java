@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The table of commit counters, in SQL that every database understands. Subclasses add what one kind of database needs.
- * Each writer has a row, and one more row holds the database's random id. Immutable.
+ * Each writer has a row for its counter and one for the time of its last step. One more holds the database's random id. Immutable.
  */
 public class CounterTable {
 
@@ -326,10 +326,14 @@ public class CounterTable {
             if (!guard.allows(rows) || rows.database() == 0) {
                 return;
             }
+            long timeKey = CounterRows.timeKeyOf(wanted.writer());
+            long nowMs = System.currentTimeMillis();
             if (first) {
                 insert(connection, wanted.writer(), wanted.steps());
+                insert(connection, timeKey, nowMs);
             } else {
                 raise(connection, wanted.writer(), wanted.steps());
+                execute(connection, "UPDATE " + name + " SET steps = " + nowMs + " WHERE writer = " + timeKey);
             }
             endStep(connection);
             written.add(new Counter(
@@ -378,7 +382,10 @@ public class CounterTable {
         OwnTransaction.run(connection, () -> {
             beginStep(connection);
             for (long writer : writers) {
-                execute(connection, "DELETE FROM " + name + " WHERE writer = " + writer);
+                execute(
+                        connection,
+                        "DELETE FROM " + name + " WHERE writer IN (" + writer + ", " + CounterRows.timeKeyOf(writer)
+                                + ")");
             }
         });
     }

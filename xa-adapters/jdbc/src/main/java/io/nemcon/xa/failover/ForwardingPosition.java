@@ -81,4 +81,14 @@ public abstract class ForwardingPosition implements Position<SQLException> {
     public void timelinesTaken() {
         delegate.timelinesTaken();
     }
+
+    @Override
+    public boolean wantsPositions() {
+        return delegate.wantsPositions();
+    }
+
+    @Override
+    public void positionsTaken() {
+        delegate.positionsTaken();
+    }
 }

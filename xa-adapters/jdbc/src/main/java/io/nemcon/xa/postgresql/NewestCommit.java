@@ -120,11 +120,20 @@ final class NewestCommit {
      */
     boolean wasReachedBy(PostgresIdentity.Answers server) throws SQLException {
         Place known = newest.get();
-        if (known == null || PostgresTimelines.askTimeline(server) != known.timeline + 1) {
+        return known != null && wasReachedBy(server, known);
+    }
+
+    /** Like {@link #wasReachedBy(PostgresIdentity.Answers)}, for any branch. */
+    static boolean wasReachedBy(PostgresIdentity.Answers server, long timeline, String position) throws SQLException {
+        return wasReachedBy(server, new Place(timeline, parse(position)));
+    }
+
+    private static boolean wasReachedBy(PostgresIdentity.Answers server, Place place) throws SQLException {
+        if (PostgresTimelines.askTimeline(server) != place.timeline + 1) {
             return false;
         }
         String replayed = replayedBy(server);
-        return replayed != null && parse(replayed) >= known.position;
+        return replayed != null && parse(replayed) >= place.position;
     }
 
     /** Returns null if the server has replayed nothing since its start, or this role may not ask. */

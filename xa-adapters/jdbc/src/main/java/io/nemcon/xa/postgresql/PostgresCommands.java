@@ -200,7 +200,10 @@ final class PostgresCommands implements BranchCommands, TwoPhasePort, LastResour
                     session.prepare(gid(), number, VoteQuery.of(newest.readsPosition(), records), decider);
             preparedAt = prepared.position();
             // A synchronous standby has the id, so it proves the same on the timeline that a failover begins.
-            return Optional.of(prepared.replicated() ? new Witness(prepared.xid()) : timeline.witness(prepared.xid()));
+            return Optional.of(
+                    prepared.replicated()
+                            ? new Witness(prepared.xid())
+                            : timeline.witness(prepared.xid(), mayFailOverWithLoss() ? preparedAt : null));
         } catch (SQLException e) {
             prepareFailed = !PostgresErrors.is(e, PostgresErrors.DUPLICATE_OBJECT);
             throw e;

@@ -72,6 +72,8 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
     /** Whether the group's ledger accepts witnesses with a timeline. */
     private volatile boolean timelinesTaken;
 
+    private volatile boolean positionsTaken;
+
     /**
      * Behind a pooler, the pool's isolation level, which is set for each transaction; null for the server's default.
      */
@@ -299,7 +301,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
                                     work,
                                     unknownIdentity.isFound()
                                             ? Timeline.OF_UNKNOWN_DATABASE
-                                            : new Timeline(timeline, timelinesTaken),
+                                            : new Timeline(timeline, timelinesTaken, positionsTaken, true),
                                     decisions.newDecision(id.gtrid()),
                                     preparable && !unknownIdentity.isFound(),
                                     timelines.areTagsAllowed(),
@@ -391,6 +393,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
             @Override
             public void timelinesTaken() {
                 timelinesTaken = true;
+            }
+
+            @Override
+            public boolean wantsPositions() {
+                return !positionsTaken;
+            }
+
+            @Override
+            public void positionsTaken() {
+                positionsTaken = true;
             }
         };
     }

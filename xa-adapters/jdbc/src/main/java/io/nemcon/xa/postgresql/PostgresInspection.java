@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -32,7 +33,8 @@ import org.postgresql.PGConnection;
  */
 final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
-    private static final Pattern XID = Pattern.compile("[0-9]{1,19}");
+    private static final Pattern MARKER = Pattern.compile(
+            "(?<xid>[0-9]{1,19})(?:/(?<timeline>[0-9]{1,10})(?:@(?<position>[0-9A-F]{1,8}/[0-9A-F]{1,8}))?)?");
 
     private static final long TIDYING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -260,21 +262,20 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
     /**
      * What became of a transaction. UNKNOWN for an id that is too old to be known, that this server never gave out, or
-     * that is of another timeline.
+     * that is of another timeline, unless this server took over from that one with its log up to the transaction's work.
      *
      * <p>COMMITTED is returned only once the synchronous standby has the commit. A standby that is promoted without it
      * has the branch as prepared, when its locks were handed on and its decision may be removed. A rollback needs no
      * such wait: the work of a prepared branch is invisible, and an agent rolls it back again.
      *
-     * @param evidence the transaction's id, and behind a slash the timeline of its server, if that is known
+     * @param evidence the transaction's id, with the timeline and the log position of {@link Timeline#witness} if they are known
      */
     Testimony status(String evidence) throws SQLException {
-        int slash = evidence.indexOf('/');
-        String xid = slash < 0 ? evidence : evidence.substring(0, slash);
-        boolean elsewhere = slash >= 0 && !evidence.substring(slash + 1).equals(Long.toString(timeline()));
-        if (elsewhere || !XID.matcher(xid).matches()) {
+        Matcher marker = MARKER.matcher(evidence);
+        if (!marker.matches() || !knowsIdsOf(marker.group("timeline"), marker.group("position"))) {
             return Testimony.UNKNOWN;
         }
+        String xid = marker.group("xid");
         String status;
         try {
             status = text("select pg_xact_status('" + xid + "'::xid8)");
@@ -296,6 +297,12 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
             case "in progress" -> Testimony.IN_PROGRESS;
             default -> Testimony.UNKNOWN;
         };
+    }
+
+    private boolean knowsIdsOf(@Nullable String ofMarker, @Nullable String position) throws SQLException {
+        return ofMarker == null
+                || Long.parseLong(ofMarker) == timeline()
+                || (position != null && NewestCommit.wasReachedBy(this::text, Long.parseLong(ofMarker), position));
     }
 
     /** The server's timeline, which stays the same while the connection lives: see {@link #requireSameServer}. */

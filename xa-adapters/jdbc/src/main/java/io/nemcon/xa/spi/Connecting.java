@@ -1,6 +1,7 @@
 package io.nemcon.xa.spi;
 
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.agent.internal.Uninterruptible;
 import io.nemcon.core.text.Durations;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -91,7 +92,7 @@ public final class Connecting {
             }
         });
         try {
-            return await(opened, TimeUnit.MILLISECONDS.toNanos(withinMs));
+            return Uninterruptible.await(opened, TimeUnit.MILLISECONDS.toNanos(withinMs));
         } catch (TimeoutException over) {
             opened.whenComplete((late, failed) -> close(late));
             throw new SQLTimeoutException(
@@ -106,25 +107,6 @@ public final class Connecting {
         Thread thread = new Thread(connecting, "nemcon-connecting");
         thread.setDaemon(true);
         thread.start();
-    }
-
-    /** Waits for the result. An interrupt does not end the wait; the thread stays interrupted. */
-    public static <C> C await(CompletableFuture<C> opened, long nanos) throws TimeoutException, ExecutionException {
-        long start = System.nanoTime();
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return opened.get(Math.max(0, nanos - (System.nanoTime() - start)), TimeUnit.NANOSECONDS);
-                } catch (InterruptedException later) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     static SQLException thrown(@Nullable Throwable cause) {

@@ -1,5 +1,6 @@
 package io.nemcon.xa.spi;
 
+import io.nemcon.agent.internal.Uninterruptible;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -99,7 +100,7 @@ final class PrimarySearch {
 
     private static void awaitAny(List<CompletableFuture<Reached>> pending, long nanos) {
         try {
-            Connecting.await(CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new)), nanos);
+            Uninterruptible.await(CompletableFuture.anyOf(pending.toArray(CompletableFuture<?>[]::new)), nanos);
         } catch (TimeoutException | ExecutionException changed) {
             // The caller looks at every attempt again.
         }

@@ -213,7 +213,8 @@ class CalledServiceIT {
         if (isPostgres) {
             try (Connection connection = database.connect()) {
                 ContractCase.execute(
-                        connection, "create function deposit() returns int language sql as '" + WRITE + " returning id'");
+                        connection,
+                        "create function deposit() returns int language sql as '" + WRITE + " returning id'");
             }
         }
         List<String> writes = isPostgres

@@ -7,7 +7,7 @@ import { shortId } from "../words.js";
 const WORDS = [
     ["", "all"], ["tx resolve", "transactions decided"], ["incident close", "incidents closed"], ["lock release", "locks released"],
     ["resource remove", "databases removed"], ["member", "members changed"], ["transfer-leader", "leadership transferred"],
-    ["service remove", "instances removed"], ["incident restored", "restores declared"],
+    ["service remove", "instances removed"], ["incident restored", "restores declared"], ["resource on-loss", "choices for a loss"],
 ];
 
 export const audit = {

@@ -12,7 +12,7 @@ const IN_DOUBT = ["FORGOTTEN", "PENDING"];
 const DOUBTS_MAX = 20;
 
 /** Commands for which the page has buttons. */
-const BUTTONS = /^nemcon (tx resolve|incident close|incident restored) /;
+const BUTTONS = /^nemcon (tx resolve|incident close|incident resume) /;
 
 export const incidents = {
     title: "Incidents",
@@ -73,6 +73,7 @@ export const incident = {
             ["Branch", found.branch && h("code", {}, found.branch)],
         ]),
         section("Evidence", h("p", { class: "evidence" }, found.evidence)),
+        found.loss && section("The loss", h("p", {}, found.loss.summary)),
         found.closing
             ? section("How it was resolved", h("p", {}, `${found.closing.who}: ${found.closing.reason}`),
                 h("p", { class: "none" }, clock(found.closing.at), " · ", ago(found.closing.at)))
@@ -90,27 +91,57 @@ function decisions(found, act) {
             button("Close without a decision…", () => act(close(found)), "quiet"),
         ];
     }
-    if (found.kind === "RESOURCE_SET_BACK") {
+    if (found.loss) {
         return [
-            button("Only this database was restored…", () => act(restored(found, "only-this-database",
-                `Agents commit the branches that are held in ${found.resource}. This cannot be undone.`))),
-            button("Several were restored…", () => act(restored(found, "several-databases",
-                `The branches that are held in ${found.resource} stay prepared until you decide each transaction.`))),
-            button("Close the incident…", () => act(close(found)), "main"),
+            button(found.loss.suspended ? "Resume work…" : "Close its incidents…", () => act(resume(found)), "main"),
+            found.loss.held.length > 0 && button("Look for the held transactions elsewhere…", () => act(examine(found)), "quiet"),
         ];
     }
     return button("Close the incident…", () => act(close(found)), "main");
 }
 
-function restored(found, scope, effect) {
+const SEVERAL = "several-databases";
+
+function resume({ incident: id, resource, loss }) {
+    const held = [...new Map(loss.held.map((branch) => [branch.tx, branch])).values()];
+    const scope = { name: "scope", label: "What has lost commits?", options: [
+        ["only-this-database", `Only ${resource}${held.length ? `. Agents commit ${count(held.length, "held transaction")}` : ""}`],
+        [SEVERAL, "Several databases were restored"],
+    ] };
+    const decision = (branch) => ({
+        name: branch.tx,
+        label: `Transaction ${shortId(branch.tx)} is ${branch.evidence}`,
+        options: [["commit", "Commit"], ["rollback", "Roll back"]],
+    });
+    const body = (answers) => {
+        const chosen = (verb) => held.map((branch) => branch.tx).filter((tx) => answers[tx] === verb).join(",");
+        return answers.scope === SEVERAL
+            ? { scope: SEVERAL, commit: chosen("commit"), rollback: chosen("rollback") }
+            : { scope: "only-this-database" };
+    };
     return {
-        title: `Say what was restored with ${found.resource}`,
+        title: loss.suspended ? `Resume work in ${resource}` : `Close the incidents of the loss in ${resource}`,
+        verb: loss.suspended ? "Resume" : "Close them",
+        effect: `${loss.summary} The missing commits are not brought back.`,
+        final: true,
+        path: `incidents/${id}/resume`,
+        questions: (answers) => (loss.suspended ? [scope, ...(answers.scope === SEVERAL ? held.map(decision) : [])] : []),
+        body,
+        foresee: (answer) => `Would close ${count(answer.closed.length, "incident")}: ${answer.closed.join(", ")}.`,
+        command: (option, answers) => commands.resume(id, answers.scope ? body(answers) : {}),
+        done: `The incidents of the loss are closed, and applications can use ${resource}`,
+    };
+}
+
+function examine(found) {
+    return {
+        title: "Record that several databases were restored",
         verb: "Record it",
-        effect,
+        effect: `Agents then look for each transaction that ${found.resource} holds in the other databases.`,
         path: `incidents/${found.incident}/restored`,
-        body: { scope },
-        command: () => commands.restored(found.incident, scope),
-        done: `Recorded. Incident ${found.incident} stays open until you close it`,
+        body: { scope: SEVERAL },
+        command: () => commands.restored(found.incident, SEVERAL),
+        done: `Recorded. ${found.resource} stays suspended until you resume work`,
     };
 }
 

@@ -1,10 +1,12 @@
 package io.nemcon.node.log.local;
 
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog;
 import io.nemcon.node.log.Role;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,11 +38,24 @@ public final class LocalLog implements ReplicatedLog {
     private final LogFiles files;
     private final Inbox inbox = new Inbox();
     private final AtomicBoolean started = new AtomicBoolean();
+    private volatile Map<String, Integer> versionsOfOthers = Map.of();
     private volatile @Nullable LogRunner runner;
     private volatile @Nullable Thread thread;
 
     public LocalLog(LocalLogConfig config) {
         this(config, new FolderFiles(config.folder()));
+    }
+
+    /** Whether a log was created in this folder. Opening any other folder would create one. */
+    public static boolean existsIn(Path folder) {
+        return Files.isRegularFile(folder.resolve(FormatFile.FILE));
+    }
+
+    /** Opens the log of an application that may be of an earlier release, so its ledger must keep its version. */
+    public static LocalLog ofAnotherProgram(Path folder) {
+        LocalLog log = new LocalLog(LocalLogConfig.of(folder));
+        log.versionsOfOthers = Map.of("of the application", LedgerVersions.OLDEST_PEER);
+        return log;
     }
 
     /** Creates a log in memory, which ends with this process and leaves nothing behind. */
@@ -139,7 +154,7 @@ public final class LocalLog implements ReplicatedLog {
     /** Empty: there are no others. */
     @Override
     public Map<String, Integer> versionsOfOthers() {
-        return Map.of();
+        return versionsOfOthers;
     }
 
     @Override

@@ -33,6 +33,7 @@ class LosslessFailoverIT extends EndToEnd {
     private PostgresServer primary;
     private Standby standby;
     private FaultProxy address;
+    private FaultProxy addressOfOther;
     private Nemcon other;
     private NemconDataSource ordersOfOther;
     private Nemcon writer;
@@ -81,6 +82,29 @@ class LosslessFailoverIT extends EndToEnd {
         assertWorkGoesOnWithBothSales();
     }
 
+    /** The writer never reaches the new server, so the other application's agent has to find proof of the commit. */
+    @Test
+    void aCommitThatTheStandbyHasIsNoIncidentAlthoughItsWriterCannotConfirmIt() throws Exception {
+        start(Mode.TWO_PHASE);
+        address.strike("COMMIT PREPARED", FaultProxy.Fault.SWALLOW_ANSWER);
+        FutureTask<Void> sale = new FutureTask<>(() -> {
+            sell(2);
+            return null;
+        });
+        Thread.startVirtualThread(sale);
+        address.awaitAnswered();
+        standby.awaitCaughtUp();
+
+        standby.promote();
+        leadToStandby(addressOfOther);
+        address.cutAll();
+
+        sale.get();
+        eventually().until(() -> !incidents().isEmpty() || isFinished());
+        assertThat(incidents()).isEmpty();
+        assertThat(sales(ordersOfOther)).isEqualTo(2);
+    }
+
     /** The standby has the branch's id and all of the log that precedes its prepare, so only the writer can tell. */
     @Test
     void aStandbyThatLacksOnlyThePrepareOfACommittedBranchIsSuspended() throws Exception {
@@ -113,10 +137,11 @@ class LosslessFailoverIT extends EndToEnd {
         }
         standby = teardown.add(Standby.asynchronous(primary));
         address = teardown.add(FaultProxy.start(primary.port()));
+        addressOfOther = teardown.add(FaultProxy.start(primary.port()));
         other = connect(node, "other");
-        ordersOfOther = openOrders(other, mode);
+        ordersOfOther = openOrders(other, addressOfOther, mode);
         writer = connect(node, "writer");
-        orders = openOrders(writer, mode);
+        orders = openOrders(writer, address, mode);
         audit = teardown.add(NemconDataSource.builder(writer, "audit")
                 .url("jdbc:h2:" + folder.resolve("audit"))
                 .build());
@@ -125,9 +150,9 @@ class LosslessFailoverIT extends EndToEnd {
         eventually().until(() -> steps() > 0);
     }
 
-    private NemconDataSource openOrders(Nemcon application, Mode mode) throws SQLException {
+    private NemconDataSource openOrders(Nemcon application, FaultProxy through, Mode mode) throws SQLException {
         return teardown.add(NemconDataSource.builder(application, "orders")
-                .url("jdbc:postgresql://127.0.0.1:" + address.port() + "/postgres?user=" + PostgresServer.SUPERUSER)
+                .url("jdbc:postgresql://127.0.0.1:" + through.port() + "/postgres?user=" + PostgresServer.SUPERUSER)
                 .mode(mode)
                 .maximumPoolSize(2)
                 .build());
@@ -146,8 +171,13 @@ class LosslessFailoverIT extends EndToEnd {
 
     private void failOver() throws Exception {
         standby.promote();
-        address.retarget(standby.server().port());
-        address.cutAll();
+        leadToStandby(addressOfOther);
+        leadToStandby(address);
+    }
+
+    private void leadToStandby(FaultProxy proxy) {
+        proxy.retarget(standby.server().port());
+        proxy.cutAll();
     }
 
     private void assertWorkGoesOnWithBothSales() throws Exception {

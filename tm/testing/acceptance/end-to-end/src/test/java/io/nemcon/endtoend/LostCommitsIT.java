@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.NemconConfig;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
@@ -26,8 +27,13 @@ import io.nemcon.harness.group.AgentProcess;
 import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.spi.Mode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,13 +89,88 @@ class LostCommitsIT extends EndToEnd {
         assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
         NemconShell operator = NemconShell.json(node);
         String incident = String.valueOf(application.incidents().get(0).incident());
-        eventually().untilAsserted(() -> operator.expect(0, "incident", "close", incident, "--reason", "accepted"));
+        operator.expect(0, "incident", "resume", incident, "--only-this-database", "--reason", "accepted");
         eventually().ignoreExceptions().until(application.transfers::transferred);
 
         orders.lives().crash();
         orders.startAgain();
         eventually().ignoreExceptions().until(application.transfers::transferred);
         assertThat(application.incidents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, TWO_PHASE", "MYSQL, TWO_PHASE"})
+    void anOperatorsChoiceLetsWorkGoOnAfterALossWhoseIncidentSaysSinceWhen(DatabaseKind kind, Mode mode)
+            throws Exception {
+        start(kind, mode);
+        Instant began = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        transferAndStop(mode);
+        NemconShell operator = NemconShell.json(node);
+        operator.expect(0, "resource", "on-loss", "orders", "continue", "--reason", "availability");
+        BankBackup backup = orders.backUp();
+        Instant backedUp = Instant.now();
+        Application application = new Application(mode);
+        application.transfers.transfer(3);
+
+        backup.restore();
+
+        eventually().ignoreExceptions().until(application.transfers::transferred);
+        assertThat(application.incidents()).isNotEmpty().noneMatch(Answer.IncidentInfo::suspends);
+        String incident = String.valueOf(application.incidents().getFirst().incident());
+        String shown = operator.expect(0, "incident", "show", incident);
+        assertThat(shown).contains("\"usedWith\":[\"stock\"]");
+        assertThat(Instant.parse(shown.replaceFirst("(?s).*\"completeUntil\":\"([^\"]+)\".*", "$1")))
+                .isBetween(began, backedUp);
+
+        List<Answer.IncidentInfo> reported = application.incidents();
+        application.stop();
+        for (Answer.IncidentInfo loss : reported) {
+            operator.expect(0, "incident", "resume", String.valueOf(loss.incident()), "--reason", "entered again");
+        }
+        Application next = new Application(mode);
+        next.transfers.transfer(3);
+        assertThat(next.incidents()).isEmpty();
+    }
+
+    @Test
+    void aStoppedApplicationsLedgerFolderIsResumedAndLaterEmptiedByOneCommandEach() throws Exception {
+        start(DatabaseKind.POSTGRESQL, Mode.TWO_PHASE);
+        Path ledger = folder.resolve("ledger");
+        Supplier<Nemcon> embedded =
+                () -> teardown.add(Nemcon.open(NemconConfig.embedded(ledger).name("shop")));
+        NemconShell operator = new NemconShell("--ledger", ledger.toString(), "--output", "json");
+        BankBackup backup = orders.backUp();
+        Application first = new Application(embedded.get(), Mode.TWO_PHASE);
+        first.transfers.transfer(3);
+        first.stop();
+        backup.restore();
+        Application suspended = new Application(embedded.get(), Mode.TWO_PHASE);
+        assertThatThrownBy(() -> suspended.orders.getConnection())
+                .hasMessageContainingAll(SUSPENDED, "nemcon incident resume", "--ledger '" + ledger + "'");
+        operator.expect(1, "incident", "list");
+        suspended.stop();
+
+        operator.expect(
+                0,
+                "incident",
+                "resume",
+                operator.incidents().getFirst(),
+                "--only-this-database",
+                "--reason",
+                "restored");
+
+        Application resumed = new Application(embedded.get(), Mode.TWO_PHASE);
+        resumed.transfers.transfer(3);
+        resumed.stop();
+        assertThat(operator.incidents()).isEmpty();
+
+        orders = teardown.add(
+                DatabaseKind.POSTGRESQL.start("orders", Files.createDirectory(folder.resolve("anew")), 20));
+        stock = teardown.add(DatabaseKind.POSTGRESQL.start("stock", folder.resolve("anew"), 20));
+        orders.bank().create(2, 0);
+        stock.bank().create(2, 0);
+        operator.expect(0, "resource", "remove", "--all", "--settled", "--reason", "new containers");
+        new Application(embedded.get(), Mode.TWO_PHASE).transfers.transfer(3);
     }
 
     @Test
@@ -217,11 +298,16 @@ class LostCommitsIT extends EndToEnd {
 
     private final class Application {
 
-        private final Nemcon nemcon = connect(node, "shop");
+        private final Nemcon nemcon;
         private final NemconDataSource orders;
         private final OneByOne transfers;
 
         Application(Mode mode) throws SQLException {
+            this(connect(node, "shop"), mode);
+        }
+
+        Application(Nemcon nemcon, Mode mode) throws SQLException {
+            this.nemcon = nemcon;
             orders = teardown.add(LostCommitsIT.this
                     .orders
                     .login("shop")

@@ -321,12 +321,22 @@ class ConsoleIT {
                 .get(30, TimeUnit.SECONDS);
         String incident = String.valueOf(((Result.IncidentOpened) opened).incident());
         browser.open(console() + "#/incidents/" + incident);
-        browser.see("it is older than before");
-        for (String button : List.of("Only this database", "Several were restored")) {
-            assertThat(runCommandOf(button, commands)).as(commands::said).isZero();
-        }
-        new CommandRun(Launcher::commandLine, "--nodes", group.nodes().endpoints())
-                .expect(0, "incident", "close", incident, "--reason", "nothing is missing");
+        browser.see("it is older than before", "Nothing in orders shows from when commits are missing");
+        assertThat(commands.run("nemcon incident restored " + incident + " --several-databases --reason ..."))
+                .as(commands::said)
+                .isZero();
+        browser.click("button", "Resume work");
+        browser.see("waits for your answers");
+        browser.click("radio", "Only orders");
+        browser.see("Would close 1 incident: " + incident);
+        assertThat(browser.overflow()).isZero();
+        assertThat(commands.run(browser.texts("dialog .command code").get(0)))
+                .as(commands::said)
+                .isZero();
+        browser.fill("Reason", "nothing is missing");
+        browser.fill("Your name", "ann");
+        browser.press("Enter");
+        browser.see("applications can use orders");
         await().atMost(Duration.ofSeconds(60))
                 .ignoreExceptions()
                 .untilAsserted(() -> orders.getConnection().close());

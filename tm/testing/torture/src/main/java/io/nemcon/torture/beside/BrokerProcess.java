@@ -58,7 +58,8 @@ public final class BrokerProcess implements ExtraParticipant {
                 new RestartableProcess(incarnation -> ChildProcess.start(
                         "broker",
                         folder,
-                        JvmLaunch.SMALL,
+                        // Otherwise Netty cannot free the buffers with which a restarted broker has read its journal.
+                        JvmLaunch.SMALL.with("--sun-misc-unsafe-memory-access=allow"),
                         BrokerProcess.class,
                         url,
                         folder.resolve("broker").toString())));
@@ -100,6 +101,13 @@ public final class BrokerProcess implements ExtraParticipant {
     /** Sends SIGKILL. */
     public void kill() {
         process.kill();
+    }
+
+    /** Kills the broker, starts it again, and waits until it is ready. */
+    public void restart() throws IOException, InterruptedException {
+        process.kill();
+        process.startIfDead();
+        process.awaitReady();
     }
 
     /** Returns the texts of all messages in the queue, without consuming them. */

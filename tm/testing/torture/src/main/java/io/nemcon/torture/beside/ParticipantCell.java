@@ -38,20 +38,6 @@ public record ParticipantCell(Enum<?> point, KilledRole role, DecidedBy decidedB
                 };
     }
 
-    /**
-     * Whether the crash may leave an incident for an operator, because a broker cannot prove a commit that the
-     * application did not report before it died. This also applies to last resource commit, whose decision record lists
-     * the broker's branch. If the coordinator decides, the broker may already commit while the database's branch has
-     * yet to.
-     */
-    boolean mayLeaveUnverifiedCommit() {
-        boolean withBroker = role == KilledRole.CONSUMER || role == KilledRole.SENDER;
-        boolean brokerMayHaveCommitted = point == CrashPoint.CLIENT_COMMITTED
-                || point == CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED
-                || (point == CrashPoint.CLIENT_BEFORE_COMMIT && decidedBy == DecidedBy.GROUP);
-        return withBroker && brokerMayHaveCommitted;
-    }
-
     @Override
     public String toString() {
         return name();

@@ -1,6 +1,5 @@
 package io.nemcon.torture.beside;
 
-import io.nemcon.client.DecidedBy;
 import io.nemcon.harness.ObservedOutcome;
 import io.nemcon.torture.beside.KilledRole.ProcessSlot;
 import io.nemcon.torture.matrix.CellResult;
@@ -62,12 +61,7 @@ final class ParticipantCellRunner {
         }
         ObservedOutcome outcome = resumeAndAwaitOutcome(stopped);
         world.restartDeadProcesses();
-        if (cell.mayLeaveUnverifiedCommit() && world.participant() instanceof BrokerProcess) {
-            // The coordinator learns of a last resource commit only later. Until then it reports nothing as unfinished.
-            violations.addAll(checker.awaitAllFinished(cell.decidedBy() == DecidedBy.AUTO ? 1 : 0, 1));
-        } else {
-            violations.addAll(checker.awaitAllFinished());
-        }
+        violations.addAll(checker.awaitAllFinished());
         world.restartDeadAndAwaitReady();
         boolean targetsLastOrder =
                 !receives && stopped != null && cell.point() != CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED;

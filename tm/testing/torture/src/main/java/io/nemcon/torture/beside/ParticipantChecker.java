@@ -31,31 +31,22 @@ final class ParticipantChecker {
      * timeout, and otherwise an empty list.
      */
     List<String> awaitAllFinished() throws InterruptedException {
-        return awaitAllFinished(0, 0);
-    }
-
-    /**
-     * Like {@link #awaitAllFinished()}, but expects a number of transactions to stay unfinished, each with an incident
-     * for an operator.
-     */
-    List<String> awaitAllFinished(int incidentsMin, int incidentsMax) throws InterruptedException {
         long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
         while (true) {
-            String remaining = describeUnfinished(incidentsMin, incidentsMax);
+            String remaining = describeUnfinished();
             if (remaining.isEmpty()) {
                 return List.of();
             }
             if (System.nanoTime() > deadline) {
                 world.ledgerStatus().ifPresent(this::recordBaseline);
-                return List.of("expected nothing under way, and " + incidentsMin + " to "
-                        + Plurals.count(incidentsMax, "incident") + ", within " + RECOVERY_TIMEOUT.toSeconds() + " s: "
-                        + remaining);
+                return List.of("expected nothing under way, and no incident, within " + RECOVERY_TIMEOUT.toSeconds()
+                        + " s: " + remaining);
             }
             Thread.sleep(POLL_INTERVAL_MS);
         }
     }
 
-    private String describeUnfinished(int incidentsMin, int incidentsMax) {
+    private String describeUnfinished() {
         try {
             int pending = world.countPending();
             Optional<NodeStatus> ledger = world.ledgerStatus();
@@ -64,7 +55,7 @@ final class ParticipantChecker {
             }
             int unfinished = ledger.get().unfinished() - earlierUnfinishedCount;
             int incidents = ledger.get().incidentsOpen() - earlierIncidentCount;
-            if (pending == 0 && unfinished == incidents && incidents >= incidentsMin && incidents <= incidentsMax) {
+            if (pending == 0 && unfinished == 0 && incidents == 0) {
                 recordBaseline(ledger.get());
                 return "";
             }

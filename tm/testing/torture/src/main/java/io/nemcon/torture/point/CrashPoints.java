@@ -344,7 +344,7 @@ public final class CrashPoints {
             before(CrashPoint.AGENT_BEFORE_POSITION_ASKED, AGENT_PACKAGE + "ResourcePosition.take", 0, RESOURCE_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_STANDING_ASKED,
-                    AGENT_PACKAGE + "RestoreDetector.checkResource",
+                    AGENT_PACKAGE + "RestoreDetector.check",
                     4,
                     COORDINATOR_DOWN),
             before(
@@ -380,7 +380,7 @@ public final class CrashPoints {
             before(
                     CrashPoint.AGENT_BEFORE_SET_BACK_REPORTED,
                     AGENT_PACKAGE + "RestoreDetector.openRestoreIncident",
-                    2,
+                    3,
                     COORDINATOR_DOWN),
             before(
                     CrashPoint.AGENT_BEFORE_UNFINISHED_ASKED,
@@ -410,6 +410,11 @@ public final class CrashPoints {
             before(
                     CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED,
                     AGENT_PACKAGE + "RecoveryRound.markerWithTimeline",
+                    1,
+                    COORDINATOR_DOWN),
+            before(
+                    CrashPoint.AGENT_BEFORE_OUTCOMES_ASKED,
+                    AGENT_PACKAGE + "RecoveryRound.askWithPosition",
                     1,
                     COORDINATOR_DOWN),
             before(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.cli.doctor.DoctorCommand;
 import io.nemcon.client.DecidedBy;
 import io.nemcon.endtoend.EndToEnd;
+import io.nemcon.endtoend.NemconShell;
 import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.fixtures.process.ChildProcess;
 import io.nemcon.fixtures.process.JvmLaunch;
@@ -29,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The doctor and standalone agents reach a broker by its class and URL. */
@@ -39,6 +42,8 @@ class BrokerFromOutsideIT extends EndToEnd {
 
     private final CommandRun doctor = new CommandRun(() -> new CommandLine(new DoctorCommand()));
     private BrokerProcess broker;
+    private BankServer database;
+    private TmGroup group;
 
     @BeforeEach
     void start() throws Exception {
@@ -70,29 +75,60 @@ class BrokerFromOutsideIT extends EndToEnd {
 
     @Test
     void aStandingAgentSendsWhatTheOnlyApplicationLeft() throws Exception {
-        BankServer database = teardown.add(DatabaseKind.POSTGRESQL.start("orders", folder, 20));
-        PlainSql.execute(database.bank().plain(), "CREATE TABLE ordered (number INT PRIMARY KEY)");
-        TmGroup group = teardown.add(TmGroup.start(folder, 1));
-        BankLogin login = database.login("agent");
+        crashWhileOrdering(CrashPoint.CLIENT_ONE_PHASE_COMMITTED, DecidedBy.AUTO);
+        startAgent();
+
+        await().atMost(TIMEOUT).until(() -> List.of("1").equals(broker.browseMessages()));
+        assertThat(broker.countPreparedBranches()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCommitThatAKilledApplicationHasNotReportedIsAnIncidentOnlyIfTheBrokerHasRestarted(boolean restarts)
+            throws Exception {
+        crashWhileOrdering(CrashPoint.CLIENT_BEFORE_FINISHED_REPORTED, DecidedBy.GROUP);
+        NemconShell operator = NemconShell.json(group.endpoints());
+        assertThat(operator.expect(0, "tx", "list")).contains("jobs");
+        if (restarts) {
+            broker.restart();
+        }
+
+        startAgent();
+
+        if (restarts) {
+            await().atMost(TIMEOUT).until(() -> !operator.incidents().isEmpty());
+            assertThat(operator.expect(0, "incident", "list"))
+                    .contains("LOST_BRANCH", "may have restarted", "its messages concern " + BrokerProcess.QUEUE);
+        } else {
+            await().atMost(TIMEOUT).until(() -> operator.expect(0, "tx", "list").contains("\"transactions\":[]"));
+            assertThat(operator.incidents()).isEmpty();
+        }
+    }
+
+    private void startAgent() throws Exception {
         teardown.add(AgentProcess.start(
                 "agent",
                 group.endpoints(),
-                List.of(login),
+                List.of(database.login("agent")),
                 List.of("resource.jobs.class=" + FACTORY, "resource.jobs.url=" + broker.url()),
                 folder));
+    }
+
+    private void crashWhileOrdering(CrashPoint point, DecidedBy decidedBy) throws Exception {
+        database = teardown.add(DatabaseKind.POSTGRESQL.start("orders", folder, 20));
+        PlainSql.execute(database.bank().plain(), "CREATE TABLE ordered (number INT PRIMARY KEY)");
+        group = teardown.add(TmGroup.start(folder, 1));
         BankLogin own = database.login("app");
         OrderAppConfig config = new OrderAppConfig(
-                "app", group.endpoints(), DecidedBy.AUTO, ParticipantKind.messages, own, own, broker.url(), 0);
+                "app", group.endpoints(), decidedBy, ParticipantKind.messages, own, own, broker.url(), 0);
         TalkingProcess app = teardown.add(new TalkingProcess(ChildProcess.start(
                 "app", folder, JvmLaunch.SMALL.with(CrashPoints.jvmOption(folder)), OrderApp.class, config)));
         app.hear(ControlProtocol.READY, TIMEOUT);
-        app.tell(ControlProtocol.ARM + " " + CrashPoint.CLIENT_ONE_PHASE_COMMITTED + " " + Action.CRASH);
+        app.tell(ControlProtocol.ARM + " " + point + " " + Action.CRASH);
         app.hear(ControlProtocol.ARMED, TIMEOUT);
 
         app.tell(OrderApp.ORDER_COMMAND + " 1");
 
         assertThat(app.process().awaitEnd(TIMEOUT)).isTrue();
-        await().atMost(TIMEOUT).until(() -> List.of("1").equals(broker.browseMessages()));
-        assertThat(broker.countPreparedBranches()).isZero();
     }
 }

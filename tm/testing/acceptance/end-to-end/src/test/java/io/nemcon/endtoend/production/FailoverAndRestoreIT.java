@@ -156,6 +156,29 @@ class FailoverAndRestoreIT extends Comparison {
         });
     }
 
+    /** The standby that takes over is not the one for which commits wait. */
+    @Test
+    void aDecisionThatASecondStandbyLacksIsAnIncidentAlthoughAnotherOneIsSynchronous() throws Exception {
+        runUnderAuto(run -> {
+            Database orders = run.postgres("orders");
+            Database stock = run.postgres("stock");
+            Standby lagging =
+                    run.closeLater(Standby.asynchronous(orders.server().postgres()));
+            run.closeLater(lagging.addSynchronous());
+            Application app = run.application().openOwnPool(orders, "").open(stock);
+            app.dieAt(CrashPoint.CLIENT_COMMITTED);
+            app.begin().insert(1, orders, stock).commitUntilVoted();
+            lagging.awaitCaughtUp();
+            lagging.cutOff();
+            app.resume();
+            app.awaitDeath();
+            lagging.failOver();
+
+            run.survivor().openOwnPool(orders).open(stock);
+            run.expect(Observation.of("orders[] stock[1]", UNREPORTED).withIncidents(SET_BACK + " orders"));
+        });
+    }
+
     /** The application survives, so only the transaction ids that it has reported show the loss. */
     @Test
     @Tag("release")
@@ -224,11 +247,8 @@ class FailoverAndRestoreIT extends Comparison {
                     .withTold(COMMITTED)
                     .withIncidents(Run.HELD + " stock", SET_BACK + " orders", SET_BACK + " stock"));
 
-            run.declareRestore("--several-databases");
-            run.resolve("rollback");
-            run.expect(Observation.of("orders[] stock[]", "ABORTED (OPERATOR)")
-                    .withTold(COMMITTED)
-                    .withIncidents(SET_BACK + " orders", SET_BACK + " stock"));
+            run.resume("--several-databases", "--rollback", app.gtrid());
+            run.expect(Observation.of("orders[] stock[]", "ABORTED (OPERATOR)").withTold(COMMITTED));
         });
     }
 
@@ -285,8 +305,7 @@ class FailoverAndRestoreIT extends Comparison {
                     Observation.of("orders[1] stock[1, 2]+prepared", UNANSWERED).withIncidents(SET_BACK + " orders"));
 
             newest.restore();
-            run.declareRestore("--only-this-database");
-            run.closeIncident(SET_BACK);
+            run.resume("--only-this-database");
             run.expect(Observation.of("orders[1, 2, 3] stock[1, 2, 3]", COMMITTED));
         });
     }

@@ -1,10 +1,10 @@
-package io.nemcon.xa.vendor;
+package io.nemcon.agent.internal;
 
 import io.nemcon.core.text.Durations;
-import io.nemcon.xa.spi.Connecting;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,9 +14,12 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits the wait for the XA calls of one connection, by making them on another thread. A network timeout is not enough:
@@ -25,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A call that takes too long fails as on a lost connection, with XAER_RMFAIL, and may still take effect. All later
  * calls fail at once, so that none can overtake it. Thread-safe.
  */
-final class LimitedXaCalls {
+public final class LimitedXaCalls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LimitedXaCalls.class);
 
     /** One thread for each connection in a call. They are not virtual, because a driver may wait in native code. */
     private static final Executor THREADS = new ThreadPoolExecutor(
@@ -42,12 +47,12 @@ final class LimitedXaCalls {
     /** Describes the call that was given up; null if there is none. */
     private volatile @Nullable String unanswered;
 
-    LimitedXaCalls(XAResource driver, Duration limit) {
+    public LimitedXaCalls(XAResource driver, Duration limit) {
         this.driver = driver;
         this.limit = limit;
     }
 
-    XAResource asResource() {
+    public XAResource asResource() {
         return (XAResource) Proxy.newProxyInstance(
                 LimitedXaCalls.class.getClassLoader(),
                 new Class<?>[] {XAResource.class},
@@ -55,14 +60,29 @@ final class LimitedXaCalls {
     }
 
     /** Whether a call was given up, so that the driver may still be waiting in it. */
-    boolean hasGivenUp() {
+    public boolean hasGivenUp() {
         return unanswered != null;
+    }
+
+    /** Closes the connection: in the background if a call was given up, because the driver may wait for that call. */
+    public void close(XAConnection connection) throws SQLException {
+        if (!hasGivenUp()) {
+            connection.close();
+            return;
+        }
+        THREADS.execute(() -> {
+            try {
+                connection.close();
+            } catch (SQLException | RuntimeException e) {
+                LOG.debug("could not close a connection whose XA call was not answered", e);
+            }
+        });
     }
 
     private @Nullable Object call(Method method, Object @Nullable [] args) throws Throwable {
         if (!hasGivenUp()) {
             try {
-                return Connecting.await(start(method, args), TimeUnit.NANOSECONDS.convert(limit));
+                return Uninterruptible.await(start(method, args), TimeUnit.NANOSECONDS.convert(limit));
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof InvocationTargetException ofDriver ? ofDriver.getTargetException() : e;
             } catch (TimeoutException _) {
