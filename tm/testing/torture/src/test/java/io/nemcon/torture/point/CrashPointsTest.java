@@ -53,7 +53,8 @@ class CrashPointsTest {
             Map.entry(GroupChannel.class.getName(), CHANNEL_IO_METHODS),
             Map.entry(ForwardingGroupChannel.class.getName(), CHANNEL_IO_METHODS), // Its subclasses call these.
             Map.entry(AgentPort.class.getName(), AGENT_IO_METHODS),
-            Map.entry("io.nemcon.agent.CoordinatorCalls", Set.of("request", "query", "queryUnfinished")),
+            Map.entry(
+                    "io.nemcon.agent.CoordinatorCalls", Set.of("request", "query", "queryIfKnown", "queryUnfinished")),
             Map.entry(
                     Branch.class.getName(),
                     Set.of("endReadOnly", "prepare", "commitOnePhase", "commit", "commitLater", "rollback")),
@@ -78,7 +79,7 @@ class CrashPointsTest {
             Map.entry("io.nemcon.client.ClientAgentPort", AGENT_IO_METHODS),
             Map.entry(
                     "io.nemcon.agent.CoordinatorCalls",
-                    Stream.concat(AGENT_IO_METHODS.stream(), Stream.of("queryUnfinished"))
+                    Stream.concat(AGENT_IO_METHODS.stream(), Stream.of("queryIfKnown", "queryUnfinished"))
                             .collect(toSet())),
             Map.entry("io.nemcon.agent.RestoreHolds", Set.of("ask")), // AGENT_BEFORE_COMMIT follows this query.
             // These need two servers for one resource, which the matrix lacks. The model primary.pml covers them.
