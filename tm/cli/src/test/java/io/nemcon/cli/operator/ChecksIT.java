@@ -359,9 +359,11 @@ class ChecksIT {
 
         assertThat(commands).isNotEmpty();
         for (String command : commands) {
-            int code = run((command.substring("nemcon ".length()) + " --dry-run").split(" "));
+            boolean asksInATerminal = command.contains("incident resume");
+            String options = asksInATerminal ? " --only-this-database --dry-run" : " --dry-run";
+            int code = run((command.substring("nemcon ".length()) + options).split(" "));
             assertThat(code).as(said).isEqualTo(command.contains("resource remove") ? 1 : 0);
-            assertThat(said).contains("would be");
+            assertThat(said).contains(asksInATerminal ? "would close" : "would be");
         }
     }
 

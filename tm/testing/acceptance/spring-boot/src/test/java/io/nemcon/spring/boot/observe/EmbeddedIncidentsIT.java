@@ -113,7 +113,7 @@ class EmbeddedIncidentsIT {
         assertThat(embeddedIncidents(meters, "warning")).isZero();
         assertThat(List.copyOf(logged.list))
                 .extracting(ILoggingEvent::getFormattedMessage)
-                .anySatisfy(line -> assertThat(line).contains("RESOURCE_SET_BACK", "while the application runs"));
+                .anySatisfy(line -> assertThat(line).contains("RESOURCE_SET_BACK", "open() says what to do"));
         assertThatThrownBy(() -> nemcon.incidents().close(id, OperatorRequest.because("too early")))
                 .isInstanceOf(ChangeRefusedException.class)
                 .hasMessageContaining("First say what was restored");
