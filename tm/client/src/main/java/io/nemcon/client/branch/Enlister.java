@@ -147,6 +147,9 @@ public interface Enlister {
             return null;
         }
 
+        /** Has the action run when the method of {@link #settingsOfMethod} ends, on that method's thread. */
+        default void atEndOfMethod(BranchId branch, Runnable action) {}
+
         /** Returns the isolation level with which a branch has to begin, or {@link BranchSettings#DEFAULT_ISOLATION}. */
         default int isolationOf(BranchId branch) {
             BranchSettings ofMethod = settingsOfMethod(branch);

@@ -1,5 +1,7 @@
 package io.nemcon.client.transaction;
 
+import java.util.ArrayList;
+import java.util.Objects;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.core.id.BranchId;
 import java.util.List;
@@ -13,7 +15,7 @@ public final class RequestedSettings {
     private volatile BranchSettings configured = BranchSettings.DEFAULTS;
 
     /** @param resources tests the hash of a resource's name */
-    private record Method(Thread thread, BranchSettings settings, LongPredicate resources) {}
+    private record Method(Thread thread, BranchSettings settings, LongPredicate resources, List<Runnable> endings) {}
 
     /** The running methods that have settings of their own, innermost first. */
     private final List<Method> methods = new CopyOnWriteArrayList<>();
@@ -28,16 +30,28 @@ public final class RequestedSettings {
 
     /** Applies settings to the calling thread's work in these resources, until the returned action runs. */
     public Runnable beginMethod(BranchSettings settings, LongPredicate resources) {
-        Method method = new Method(Thread.currentThread(), settings, resources);
+        Method method = new Method(Thread.currentThread(), settings, resources, new ArrayList<>(0));
         methods.add(0, method);
-        return () -> methods.remove(method);
+        return () -> {
+            methods.remove(method);
+            method.endings().forEach(Runnable::run);
+        };
     }
 
     @Nullable
     BranchSettings ofMethod(BranchId branch) {
+        Method method = methodIn(branch);
+        return method == null ? null : method.settings();
+    }
+
+    void atEndOfMethod(BranchId branch, Runnable action) {
+        Objects.requireNonNull(methodIn(branch)).endings().add(action);
+    }
+
+    private @Nullable Method methodIn(BranchId branch) {
         for (Method method : methods) {
             if (method.thread() == Thread.currentThread() && method.resources().test(branch.resourceHash())) {
-                return method.settings();
+                return method;
             }
         }
         return null;

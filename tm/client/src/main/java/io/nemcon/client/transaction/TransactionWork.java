@@ -164,6 +164,11 @@ public final class TransactionWork implements BranchContext {
         return current == null ? null : current.ofMethod(branch);
     }
 
+    @Override
+    public void atEndOfMethod(BranchId branch, Runnable action) {
+        requestedSettings().atEndOfMethod(branch, action);
+    }
+
     /** Whether a statement that changes rows has been admitted. */
     public boolean hasChanges() {
         return hasChanges;

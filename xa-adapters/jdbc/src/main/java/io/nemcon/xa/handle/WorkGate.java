@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Guards a branch's one connection: all work of the application's handles enters and leaves here. The gate leads each
  * call past the branch's checks, in the order of {@link #runInside}, and tells the database's listener. The checks keep
- * their own state. Thread-safe, and no thread ever waits in {@link #run}.
+ * their own state. Thread-safe, and a thread waits in {@link #run} only where it would wait in the driver.
  */
 public final class WorkGate {
 
@@ -33,6 +33,7 @@ public final class WorkGate {
     private final IsolationCheck isolation;
     private final BranchRisks risks;
     private final EarlyEnd earlyEnd;
+    private final ReadOnlyMethods readOnlyMethods;
 
     /** Null if the connection needs none. Set before another thread knows the branch. */
     private @Nullable CoordinatedSetting setting;
@@ -57,6 +58,7 @@ public final class WorkGate {
         this.isolation = new IsolationCheck(id, connection, context, session, markers);
         this.risks = new BranchRisks(context);
         this.earlyEnd = new EarlyEnd(context, running);
+        this.readOnlyMethods = new ReadOnlyMethods(id, context, this);
     }
 
     public RunningWork running() {
@@ -316,7 +318,7 @@ public final class WorkGate {
         Object result;
         try {
             listener.starting(text);
-            result = ReadOnlyMethods.run(method, unfiltered(), text, work);
+            result = readOnlyMethods.run(method, unfiltered(), text, work);
             listener.worked(text.onlyReads());
         } catch (SQLException e) {
             throw failed(text, e);

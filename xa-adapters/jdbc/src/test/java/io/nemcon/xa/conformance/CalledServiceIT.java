@@ -1,5 +1,6 @@
 package io.nemcon.xa.conformance;
 
+import jakarta.transaction.RollbackException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -232,6 +233,29 @@ class CalledServiceIT {
                             refusal -> assertThat(refusal.getSQLState()).isEqualTo("25006"));
             rollBack();
         }
+    }
+
+    @Test
+    void aStoredRoutineCannotWriteForAReadOnlyMethodOnMySql() throws Exception {
+        if (!combination.name().equals("MYSQL_TWO_PHASE")) {
+            return; // PostgreSQL refuses the statement itself, and the other drivers ignore the read-only mode.
+        }
+        try (Connection connection = database.connect()) {
+            ContractCase.execute(connection, "create procedure deposit() " + WRITE);
+            ContractCase.execute(connection, "create procedure look() " + READ);
+        }
+        int before = committedBalance();
+        Order reading = begin();
+        callReadOnly(reading, "call look()");
+        call(reading, Connection.TRANSACTION_READ_COMMITTED, () -> update(WRITE));
+        commit(reading);
+        await().until(() -> committedBalance() == before + 1);
+
+        Order writing = begin();
+        callReadOnly(writing, "call deposit()");
+
+        assertThatThrownBy(() -> commit(writing)).isInstanceOf(RollbackException.class);
+        assertThat(committedBalance()).isEqualTo(before + 1);
     }
 
     @Test
