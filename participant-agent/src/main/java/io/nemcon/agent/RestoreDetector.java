@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.core.text.Shell;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
@@ -385,7 +386,7 @@ final class RestoreDetector {
     }
 
     private String onLedger() {
-        return " --ledger '" + ledgerFolder.replace("'", "'\\''") + "' --reason \"...\"";
+        return " --ledger " + Shell.quote(ledgerFolder) + " --reason \"...\"";
     }
 
     private static String describeMissingTransactions(long number, long mark) {

@@ -1,5 +1,6 @@
 package io.nemcon.cli.operator;
 
+import io.nemcon.core.text.Shell;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
 import java.nio.file.Path;
@@ -30,6 +31,6 @@ public abstract class LedgerTask extends GroupTask {
 
     /** Returns what has to be added to a command of the advice; empty for a group. */
     final String target() {
-        return ledger == null ? "" : " --ledger '" + ledger.toString().replace("'", "'\\''") + "'";
+        return ledger == null ? "" : " --ledger " + Shell.quote(ledger.toString());
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.cli.setup;
 
+import io.nemcon.core.text.Shell;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
@@ -26,8 +27,7 @@ final class Quoting {
 
     /** Returns a path as one word of a shell's command. */
     static String shell(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./@:+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return Shell.quote(path.toString());
     }
 
     /** @throws IllegalArgumentException if the value of this option has a control character */

@@ -37,7 +37,7 @@ class PostgresIdentityIT extends PostgresTest {
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("resource orders: this is PostgreSQL ")
                     .hasMessageContaining("but the group knows another database by that name")
-                    .hasMessageContaining("remove --all --settled --ledger '" + folder.toAbsolutePath());
+                    .hasMessageContaining("remove --all --settled --ledger " + folder.toAbsolutePath());
         }
         transferOnce(url);
         assertThat(balance(1)).isEqualTo("98");

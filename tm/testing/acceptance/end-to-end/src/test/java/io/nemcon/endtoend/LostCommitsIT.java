@@ -146,7 +146,7 @@ class LostCommitsIT extends EndToEnd {
         backup.restore();
         Application suspended = new Application(embedded.get(), Mode.TWO_PHASE);
         assertThatThrownBy(() -> suspended.orders.getConnection())
-                .hasMessageContainingAll(SUSPENDED, "nemcon incident resume", "--ledger '" + ledger + "'");
+                .hasMessageContainingAll(SUSPENDED, "nemcon incident resume", "--ledger " + ledger);
         operator.expect(1, "incident", "list");
         suspended.stop();
 

@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo.install;
 
+import io.nemcon.core.text.Shell;
 import io.nemcon.agent.JdbcPasswords;
 
 /** Formats the command that installs an undo log, so that users can copy it from error messages. */
@@ -12,10 +13,6 @@ public final class UndoCommandLine {
 
     /** Adds the database's URL, with passwords masked, to each {@link #INSTALL} in the text. */
     public static String addressed(String message, String url) {
-        return message.replace(INSTALL, INSTALL + " --url " + shellQuote(JdbcPasswords.masked(url)));
-    }
-
-    private static String shellQuote(String text) {
-        return text.matches("[\\w:/.,@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return message.replace(INSTALL, INSTALL + " --url " + Shell.quote(JdbcPasswords.masked(url)));
     }
 }
