@@ -7,8 +7,8 @@
  * The database's history is a list of states. A failover or a restore goes back to any of them, once, at any moment.
  * Work on the new server does not wait for a check, so the step has to be safe by itself.
  *
- * A living writer repeats its last step if the server has the step before it and the commits between the two. Every check
- * waits for that.
+ * A living writer repeats its last step if the server has the step before it, unless it is the first, and the commits
+ * that it has counted. Every check waits for that.
  *
  * Properties: a lost commit is noticed in the end if its writer lives, or if a step after it was reported, whoever made
  * that step. Nothing is noticed unless the database has lost something.
@@ -38,7 +38,7 @@ bool repeated;
 #else
 #define PROVEN (row >= previous && (markers & lastKeys) == lastKeys)
 #endif
-#define REPEATABLE (alive && !incident && previous != 0 && row < stepped && PROVEN)
+#define REPEATABLE (alive && !incident && row < stepped && PROVEN)
 
 inline log() {
     if

@@ -25,7 +25,8 @@
  *   UNLISTED     A commit that the ledger learned without its branches has no finished ones (with LASTRESOURCE).
  *   LAZYSIGN     Where a crash can undo phase two, a finished branch is no sign of a restore (with LAZY).
  *   CLOSEFREES   Closing the incident without a choice does not release the branches.
- *   DEADOWNER    A finished branch is committed again only if its owner lives, and the check finds no loss.
+ *   DEADOWNER    A finished branch is committed again only if its writer lives, and the check finds no loss. The writer
+ *                of a called service's branch is not known, so there `stopped` stands for any crash that no step covers.
  *   HOLDSABORTS  Aborted branches are rolled back at once.
  *
  * Limits, which are expected to fail:

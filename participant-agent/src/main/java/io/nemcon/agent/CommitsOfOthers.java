@@ -52,8 +52,7 @@ final class CommitsOfOthers {
         if (!mayHaveCrash && !hasRecovered) {
             return true;
         }
-        PrimaryAnswer.Counters known =
-                coordinator.query(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
+        PrimaryAnswer.Counters known = queryCounters();
         boolean due = !known.all().isEmpty() && (hasRecovered || hasUncountedCrash(known));
         String failure = due && !check.isRestoredOrReplaced() ? step() : "";
         if (!failure.isEmpty() && ++failedAttempts < ATTEMPTS_MAX) {
@@ -71,6 +70,15 @@ final class CommitsOfOthers {
         hasRecovered = false;
         failedAttempts = 0;
         return failure.isEmpty();
+    }
+
+    /** Whether a step covers the last commits of each process that has crashed. */
+    boolean areCounted() throws GroupUnreachableException, InterruptedException {
+        return !hasUncountedCrash(queryCounters());
+    }
+
+    private PrimaryAnswer.Counters queryCounters() throws GroupUnreachableException, InterruptedException {
+        return coordinator.query(new DeciderQuery.Counters(resource), PrimaryAnswer.Counters.class);
     }
 
     /** The step of a session that was opened after a crash is later than the crashed process's commits. */

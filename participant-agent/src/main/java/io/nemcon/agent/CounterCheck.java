@@ -94,12 +94,12 @@ final class CounterCheck<X extends Exception> {
             return "";
         }
         OwnStep step = own == null ? null : own.lastStep();
-        List<Long> losers = queryCounters().stream()
-                .filter(one -> rows.stepsOf(one) < one.steps())
+        boolean isOnlyLoser = queryCounters().stream().allMatch(one -> rows.stepsOf(one) >= one.steps());
+        long untilMs = rows.completeUntilMs(ofLivingWriters.stream()
+                .filter(one -> rows.stepsOf(one) >= one.steps())
                 .map(Counter::writer)
-                .toList();
-        long untilMs = rows.completeUntilMs(
-                losers.isEmpty() && step != null ? List.of(step.counter().writer()) : losers);
+                .filter(writer -> !isOnlyLoser || step == null || writer != step.counter().writer())
+                .toList());
         return untilMs == 0 ? "" : IncidentInfo.COMPLETE_UNTIL + Instant.ofEpochMilli(untilMs);
     }
 
@@ -154,7 +154,7 @@ final class CounterCheck<X extends Exception> {
 
     private boolean mayBeRepeated(Counter counter, CounterRows rows) {
         return rows.stepsOf(counter) == counter.steps() - 1
-                && rows.stepsOf(counter) != 0
+                && !rows.hasOtherIdThan(counter)
                 && !counter.session().equals(port.session())
                 && ofLivingWriters.stream().anyMatch(living -> living.writer() == counter.writer());
     }

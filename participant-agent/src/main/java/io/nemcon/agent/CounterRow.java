@@ -182,14 +182,18 @@ final class CounterRow {
                 true,
                 rows -> OwnStep.loss(rows, expected, before, port.isEmbedded()).isEmpty());
         if (step != null) {
-            List<Long> verified = Stream.concat(known.ofEndedSessions().stream(), own.stream())
+            List<Counter> replaced = Stream.concat(known.ofEndedSessions().stream(), own.stream())
                     .filter(one -> one.table() == step.counter().table())
-                    .map(Counter::writer)
-                    .distinct()
                     .toList();
+            List<Long> verified =
+                    replaced.stream().map(Counter::writer).distinct().toList();
             needsNewRow = false;
             unreported = new DeciderCommand.Counted(resource, step.counter(), true, verified);
-            lastStep.set(new OwnStep(step.counter(), false, null));
+            List<Counter> earlier = Stream.concat(
+                            replaced.stream(), Stream.ofNullable(before).map(OwnStep::counter))
+                    .filter(one -> one.database() == step.counter().database())
+                    .toList();
+            lastStep.set(OwnStep.of(step, false, earlier));
         }
         return step;
     }
@@ -208,9 +212,7 @@ final class CounterRow {
             unreported = earlier == null
                     ? new DeciderCommand.Counted(resource, step.counter(), false, List.of())
                     : new DeciderCommand.Counted(resource, step.counter(), earlier.first(), earlier.verified());
-            RepeatableStep repeatable =
-                    step.proof() == null ? null : new RepeatableStep(step.counter(), row.steps(), step.proof());
-            lastStep.compareAndSet(before, new OwnStep(step.counter(), before.sent(), repeatable));
+            lastStep.compareAndSet(before, OwnStep.of(step, before.sent(), List.of(row)));
         }
         return step;
     }

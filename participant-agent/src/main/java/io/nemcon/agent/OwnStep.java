@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
@@ -16,6 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param repeatable null if its loss cannot be told from that of commits
  */
 record OwnStep(Counter counter, boolean sent, @Nullable RepeatableStep repeatable) {
+
+    /** @param replaced see {@link RepeatableStep#replaced} */
+    static OwnStep of(CounterWriter.Step step, boolean sent, List<Counter> replaced) {
+        CounterWriter.Proof proof = step.proof();
+        return new OwnStep(
+                step.counter(), sent, proof == null ? null : new RepeatableStep(step.counter(), replaced, proof));
+    }
 
     OwnStep asSent() {
         return new OwnStep(counter, true, repeatable);

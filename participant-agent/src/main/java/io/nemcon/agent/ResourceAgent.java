@@ -1,5 +1,7 @@
 package io.nemcon.agent;
 
+import java.util.function.Predicate;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterWriter;
@@ -802,9 +804,12 @@ final class ResourceAgent implements AutoCloseable {
         }
     }
 
-    private Set<SessionId> findIntactWriters()
+    /** The id of a called service's branch does not name its writer, so any process that has crashed may be that. */
+    private Predicate<BranchId> findIntactWriters()
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        return !restoreCheckSupported || isRestoredOrReplaced() ? Set.of() : intactWriters;
+        Set<SessionId> intact = !restoreCheckSupported || isRestoredOrReplaced() ? Set.of() : intactWriters;
+        boolean areAllIntact = !intact.isEmpty() && commitsOfOthers != null && commitsOfOthers.areCounted();
+        return branch -> branch.isJoined() ? areAllIntact : intact.contains(branch.gtrid().session());
     }
 
     private boolean isRestoredOrReplaced()

@@ -1,9 +1,9 @@
 package io.nemcon.agent;
 
+import java.util.function.Predicate;
 import io.nemcon.agent.BranchEvidence.Finding;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.Clearance;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
@@ -28,8 +28,8 @@ final class RestoreHolds {
 
     /** Checks the database for lost commits. */
     interface LossCheck {
-        /** Returns the running processes whose commit counters are intact; empty if any commit is missing. */
-        Set<SessionId> findIntactWriters()
+        /** Tests whether the process that has written a branch is known to have lost no commit. */
+        Predicate<BranchId> findIntactWriters()
                 throws ResourceUnreachableException, GroupUnreachableException, InterruptedException;
     }
 
@@ -82,12 +82,12 @@ final class RestoreHolds {
     }
 
     /**
-     * A standby may lack only the commit of a prepared branch, which can be repeated. That takes an owner that still runs,
+     * A standby may lack only the commit of a prepared branch, which can be repeated. That takes a writer that still runs,
      * because nobody else knows its commits since its last step.
      */
-    private static void releaseThoseOf(Set<SessionId> intactWriters, Map<Listed, Clearance> clearances) {
+    private static void releaseThoseOf(Predicate<BranchId> hasIntactWriter, Map<Listed, Clearance> clearances) {
         clearances.replaceAll((branch, clearance) -> clearance == Clearance.FINISHED_BEFORE
-                        && intactWriters.contains(idOf(branch).gtrid().session())
+                        && hasIntactWriter.test(idOf(branch))
                 ? Clearance.COMMIT
                 : clearance);
     }
@@ -182,10 +182,10 @@ final class RestoreHolds {
                 .sorted(Map.Entry.<ResourceName, Finding>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .forEach(one -> others.add(one.getKey() + " " + one.getValue().message()));
         if (others.isEmpty()) {
-            return ". This agent's process has no other database to ask";
+            return IncidentInfo.EXAMINED + "this agent's process has no other database to ask";
         }
         boolean proven = findings.values().stream().anyMatch(Finding::provesCommit);
-        return (proven ? ". Another database has committed its part" : "") + ". Evidence: " + String.join("; ", others);
+        return (proven ? ". Another database has committed its part" : "") + IncidentInfo.EXAMINED + String.join("; ", others);
     }
 
     private void report(Listed branch, String findings) throws GroupUnreachableException, InterruptedException {

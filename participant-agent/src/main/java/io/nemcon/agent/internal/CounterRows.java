@@ -1,5 +1,6 @@
 package io.nemcon.agent.internal;
 
+import java.util.Set;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 
 /**
  * What the counter table of a database contains.
@@ -35,17 +36,18 @@ public record CounterRows(String tableName, long database, long server, Map<Long
     }
 
     /**
-     * Returns a time up to which the database has all commits; 0 if none is known. Writers that have lost nothing may
-     * have made steps after the loss, so their times count only if there is no other.
+     * Returns a time up to which the database has all commits; 0 if none is known. A running writer that has lost nothing
+     * may have made steps after the loss, so its time does not count.
      *
-     * @param losers the writers that have lost a step or a commit
+     * @param unharmed the running writers that have lost neither a step nor a commit
      */
-    public long completeUntilMs(List<Long> losers) {
-        LongStream ofLosers = losers.stream().mapToLong(writer -> steps.getOrDefault(timeKeyOf(writer), 0L));
-        LongStream ofAll = steps.entrySet().stream()
-                .filter(row -> row.getKey() < ENDED_BELOW_KEY)
-                .mapToLong(Map.Entry::getValue);
-        return ofLosers.filter(time -> time != 0).max().orElse(ofAll.max().orElse(0));
+    public long completeUntilMs(List<Long> unharmed) {
+        Set<Long> tooLate = unharmed.stream().map(CounterRows::timeKeyOf).collect(Collectors.toSet());
+        return steps.entrySet().stream()
+                .filter(row -> row.getKey() < ENDED_BELOW_KEY && !tooLate.contains(row.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
     }
 
     /** Returns a checksum that is 0 only for the empty text. */

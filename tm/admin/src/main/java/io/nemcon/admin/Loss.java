@@ -55,6 +55,7 @@ public record Loss(
     public static Loss ask(GroupClient client, IncidentInfo incident) throws AskFailedException, InterruptedException {
         Matcher time = COMPLETE_UNTIL.matcher(incident.evidence());
         Instant until = time.find() ? Instant.parse(time.group(1)) : null;
+        long sinceMs = until == null ? incident.openedMs() : until.toEpochMilli();
         List<IncidentInfo> lost = new ArrayList<>();
         List<IncidentInfo> held = new ArrayList<>();
         List<IncidentInfo> others = new ArrayList<>();
@@ -64,7 +65,7 @@ public record Loss(
                 others.add(open);
             } else if (isHere && open.isHeld() && incident.suspends() && !isDecidedByOperator(client, open)) {
                 held.add(open);
-            } else if (isHere && isLostBranch(open) && (until == null || open.openedMs() >= until.toEpochMilli())) {
+            } else if (isHere && isLostBranch(open) && open.openedMs() >= sinceMs) {
                 lost.add(open);
             }
         }

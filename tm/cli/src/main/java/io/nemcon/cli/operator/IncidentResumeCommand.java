@@ -54,7 +54,9 @@ import picocli.CommandLine.Parameters;
 final class IncidentResumeCommand extends LedgerTask {
 
     /** Agents look for a held transaction in its other databases once they know that several were restored. */
-    private static final Duration TIME_FOR_EVIDENCE = Duration.ofSeconds(3);
+    private static final Duration EVIDENCE_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     @Parameters(
             paramLabel = "INCIDENT",
@@ -143,11 +145,7 @@ final class IncidentResumeCommand extends LedgerTask {
             RestoreDeclaration.run(
                     client, person.operator(), loss.incident().incident(), RestoreScope.SEVERAL_DATABASES, false);
         }
-        say("waiting for the agents to look for the held transactions in the other databases");
-        Thread.sleep(TIME_FOR_EVIDENCE);
-        List<IncidentInfo> examined = Resumption.lossesOf(client, incidents).stream()
-                .flatMap(loss -> loss.held().stream())
-                .toList();
+        List<IncidentInfo> examined = awaitEvidence(client);
         for (Gtrid transaction : open) {
             examined.stream()
                     .filter(held -> Loss.transactionOf(held).equals(transaction))
@@ -155,6 +153,28 @@ final class IncidentResumeCommand extends LedgerTask {
             String question = "Commit it if each of its other databases has its changes or holds its branch.";
             decisions.put(
                     transaction, ask(terminal, question, "commit", "rollback") ? Decision.COMMIT : Decision.ABORT);
+        }
+    }
+
+    /** Returns the held branches. No agent runs beside a ledger that is opened from its folder. */
+    private List<IncidentInfo> awaitEvidence(GroupClient client) throws AskFailedException, InterruptedException {
+        long untilNanos = System.nanoTime();
+        if (target().isEmpty()) {
+            say("waiting for the agents to look for the held transactions in the other databases");
+            untilNanos += EVIDENCE_TIMEOUT.toNanos();
+        }
+        while (true) {
+            List<IncidentInfo> held = Resumption.lossesOf(client, incidents).stream()
+                    .flatMap(loss -> loss.held().stream())
+                    .toList();
+            if (held.stream().allMatch(branch -> branch.evidence().contains(IncidentInfo.EXAMINED))) {
+                return held;
+            }
+            if (System.nanoTime() - untilNanos >= 0) {
+                say("no agent has reported evidence for some of them; look for those in their databases yourself");
+                return held;
+            }
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

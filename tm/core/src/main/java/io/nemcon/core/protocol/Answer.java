@@ -134,6 +134,9 @@ public sealed interface Answer
         /** Prefix of the evidence where a branch is held in a restored database. */
         public static final String HELD = "held after a restore: ";
 
+        /** Part of that evidence once an agent has looked for the transaction in its other databases. */
+        public static final String EXAMINED = ". Evidence: ";
+
         /** Prefix of the evidence where a database has lost commits, and an operator has chosen not to suspend it. */
         public static final String WORK_GOES_ON = "work goes on: ";
 

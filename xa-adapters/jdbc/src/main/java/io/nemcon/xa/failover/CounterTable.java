@@ -316,19 +316,20 @@ public class CounterTable {
      *
      * @param connection in auto-commit mode
      * @param wanted the session, the writer and the value
+     * @param readsAll whether the guard needs the rows of other writers too
      */
     final CounterWriter.@Nullable Step step(
-            Connection connection, String server, Counter wanted, boolean first, Guard guard) throws SQLException {
+            Connection connection, String server, Counter wanted, boolean readsAll, Guard guard) throws SQLException {
         List<Counter> written = new ArrayList<>();
         OwnTransaction.run(connection, () -> {
             beginStep(connection);
-            CounterRows rows = select(connection, server, first ? null : wanted.writer());
+            CounterRows rows = select(connection, server, readsAll ? null : wanted.writer());
             if (!guard.allows(rows) || rows.database() == 0) {
                 return;
             }
             long timeKey = CounterRows.timeKeyOf(wanted.writer());
             long nowMs = System.currentTimeMillis();
-            if (first) {
+            if (!rows.steps().containsKey(wanted.writer())) {
                 insert(connection, wanted.writer(), wanted.steps());
                 insert(connection, timeKey, nowMs);
             } else {
@@ -352,7 +353,7 @@ public class CounterTable {
         connection.setAutoCommit(true);
         try {
             if (lost.proof().holds(connection)) {
-                step(connection, server, lost.counter(), false, lost::isNextIn);
+                step(connection, server, lost.counter(), true, lost::isNextIn);
             }
         } catch (SQLException e) {
             if (isNoAnswer(connection, e)) {

@@ -1,5 +1,7 @@
 package io.nemcon.endtoend;
 
+import io.nemcon.client.context.JoinedScope;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class LosslessFailoverIT extends EndToEnd {
 
+    private String node;
     private PostgresServer primary;
     private Standby standby;
     private FaultProxy address;
@@ -41,10 +44,24 @@ class LosslessFailoverIT extends EndToEnd {
     private NemconDataSource audit;
 
     @ParameterizedTest
-    @EnumSource(names = {"TWO_PHASE", "UNDO"})
+    @EnumSource(names = {"TWO_PHASE", "UNDO", "LOCAL"})
     void aStandbyThatLacksOnlyAStepOfTheCommitCounterNeedsNoOperator(Mode mode) throws Exception {
         start(mode);
-        long before = steps();
+        loseTheStepAfterASale();
+    }
+
+    @Test
+    void aStandbyThatLacksOnlyTheFirstStepOfAWriterNeedsNoOperator() throws Exception {
+        start(Mode.TWO_PHASE);
+        orders.close();
+        audit.close();
+        writer.close();
+        connectWriter(Mode.TWO_PHASE);
+        loseTheStepAfterASale();
+    }
+
+    private void loseTheStepAfterASale() throws Exception {
+        List<Counter> before = counters();
         try (Connection holder = primary.admin().getConnection();
                 Statement statement = holder.createStatement()) {
             holder.setAutoCommit(false);
@@ -53,20 +70,25 @@ class LosslessFailoverIT extends EndToEnd {
             standby.awaitCaughtUp();
             standby.cutOff();
         }
-        eventually().until(() -> steps() > before);
+        eventually().until(() -> !counters().equals(before));
 
         failOver();
 
         assertWorkGoesOnWithBothSales();
     }
 
-    @Test
-    void aStandbyThatLacksOnlyTheCommitOfAPreparedBranchNeedsNoOperator() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStandbyThatLacksOnlyTheCommitOfAPreparedBranchNeedsNoOperator(boolean isCalled) throws Exception {
         start(Mode.TWO_PHASE);
         long before = steps();
         address.strike("COMMIT PREPARED", FaultProxy.Fault.DELAY);
         FutureTask<Void> sale = new FutureTask<>(() -> {
-            sell(2);
+            if (isCalled) {
+                sellAsCalledService(2);
+            } else {
+                sell(2);
+            }
             return null;
         });
         Thread.startVirtualThread(sale);
@@ -126,7 +148,7 @@ class LosslessFailoverIT extends EndToEnd {
     }
 
     private void start(Mode mode) throws Exception {
-        String node = startNode("node");
+        node = startNode("node");
         primary = teardown.add(PostgresServer.builder()
                 .setting("max_prepared_transactions", "8")
                 .start(folder, "orders"));
@@ -140,14 +162,18 @@ class LosslessFailoverIT extends EndToEnd {
         addressOfOther = teardown.add(FaultProxy.start(primary.port()));
         other = connect(node, "other");
         ordersOfOther = openOrders(other, addressOfOther, mode);
+        connectWriter(mode);
+        PlainSql.execute(audit, "create table sale (id int primary key)");
+        sell(1);
+        eventually().until(() -> steps() > 0);
+    }
+
+    private void connectWriter(Mode mode) throws Exception {
         writer = connect(node, "writer");
         orders = openOrders(writer, address, mode);
         audit = teardown.add(NemconDataSource.builder(writer, "audit")
                 .url("jdbc:h2:" + folder.resolve("audit"))
                 .build());
-        PlainSql.execute(audit, "create table sale (id int primary key)");
-        sell(1);
-        eventually().until(() -> steps() > 0);
     }
 
     private NemconDataSource openOrders(Nemcon application, FaultProxy through, Mode mode) throws SQLException {
@@ -162,6 +188,15 @@ class LosslessFailoverIT extends EndToEnd {
         writer.userTransaction().begin();
         insertSale(id);
         writer.userTransaction().commit();
+    }
+
+    @SuppressWarnings("try") // The scope only has to be closed.
+    private void sellAsCalledService(int id) throws Exception {
+        other.userTransaction().begin();
+        try (JoinedScope call = writer.propagation().join(other.propagation().require())) {
+            insertSale(id);
+        }
+        other.userTransaction().commit();
     }
 
     private void insertSale(int id) throws SQLException {
@@ -194,8 +229,11 @@ class LosslessFailoverIT extends EndToEnd {
 
     /** Returns the value of the writer's commit counter, as the group knows it. */
     private long steps() throws Exception {
-        return ((Answer.PrimaryAnswer.Counters) ask(new DeciderQuery.Counters(orders.name())))
-                .all().stream().mapToLong(Counter::steps).sum();
+        return counters().stream().mapToLong(Counter::steps).sum();
+    }
+
+    private List<Counter> counters() throws Exception {
+        return ((Answer.PrimaryAnswer.Counters) ask(new DeciderQuery.Counters(orders.name()))).all();
     }
 
     private boolean isFinished() throws Exception {
