@@ -98,7 +98,8 @@ final class CounterCheck<X extends Exception> {
         long untilMs = rows.completeUntilMs(ofLivingWriters.stream()
                 .filter(one -> rows.stepsOf(one) >= one.steps())
                 .map(Counter::writer)
-                .filter(writer -> !isOnlyLoser || step == null || writer != step.counter().writer())
+                .filter(writer ->
+                        !isOnlyLoser || step == null || writer != step.counter().writer())
                 .toList());
         return untilMs == 0 ? "" : IncidentInfo.COMPLETE_UNTIL + Instant.ofEpochMilli(untilMs);
     }

@@ -1,7 +1,7 @@
 package io.nemcon.agent;
 
-import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.agent.internal.CounterRows;
+import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.agent.internal.RepeatableStep;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import java.util.ArrayList;

@@ -1,13 +1,12 @@
 package io.nemcon.agent;
 
-import java.util.function.Predicate;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterWriter;
 import io.nemcon.agent.internal.OnlyResource;
 import io.nemcon.agent.internal.OtherLedgers;
 import io.nemcon.client.AgentPort;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
@@ -27,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -809,7 +809,9 @@ final class ResourceAgent implements AutoCloseable {
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         Set<SessionId> intact = !restoreCheckSupported || isRestoredOrReplaced() ? Set.of() : intactWriters;
         boolean areAllIntact = !intact.isEmpty() && commitsOfOthers != null && commitsOfOthers.areCounted();
-        return branch -> branch.isJoined() ? areAllIntact : intact.contains(branch.gtrid().session());
+        return branch -> branch.isJoined()
+                ? areAllIntact
+                : intact.contains(branch.gtrid().session());
     }
 
     private boolean isRestoredOrReplaced()

@@ -1,6 +1,5 @@
 package io.nemcon.agent;
 
-import io.nemcon.core.text.Shell;
 import io.nemcon.client.AgentPort;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer;
@@ -12,6 +11,7 @@ import io.nemcon.core.protocol.Query.RestoreQuery;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.text.Durations;
+import io.nemcon.core.text.Shell;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package io.nemcon.agent;
 
-import java.util.function.Predicate;
 import io.nemcon.agent.BranchEvidence.Finding;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Asks the coordinator which committed branches of one resource have to stay prepared because the database was
@@ -86,10 +86,10 @@ final class RestoreHolds {
      * because nobody else knows its commits since its last step.
      */
     private static void releaseThoseOf(Predicate<BranchId> hasIntactWriter, Map<Listed, Clearance> clearances) {
-        clearances.replaceAll((branch, clearance) -> clearance == Clearance.FINISHED_BEFORE
-                        && hasIntactWriter.test(idOf(branch))
-                ? Clearance.COMMIT
-                : clearance);
+        clearances.replaceAll(
+                (branch, clearance) -> clearance == Clearance.FINISHED_BEFORE && hasIntactWriter.test(idOf(branch))
+                        ? Clearance.COMMIT
+                        : clearance);
     }
 
     /** Stops asking the other databases about all other branches. */
@@ -185,7 +185,9 @@ final class RestoreHolds {
             return IncidentInfo.EXAMINED + "this agent's process has no other database to ask";
         }
         boolean proven = findings.values().stream().anyMatch(Finding::provesCommit);
-        return (proven ? ". Another database has committed its part" : "") + IncidentInfo.EXAMINED + String.join("; ", others);
+        return (proven ? ". Another database has committed its part" : "")
+                + IncidentInfo.EXAMINED
+                + String.join("; ", others);
     }
 
     private void report(Listed branch, String findings) throws GroupUnreachableException, InterruptedException {

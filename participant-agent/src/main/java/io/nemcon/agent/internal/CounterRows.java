@@ -1,12 +1,12 @@
 package io.nemcon.agent.internal;
 
-import java.util.Set;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 

@@ -1,10 +1,10 @@
 package io.nemcon.client.transaction;
 
-import java.util.ArrayList;
-import java.util.Objects;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.core.id.BranchId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;

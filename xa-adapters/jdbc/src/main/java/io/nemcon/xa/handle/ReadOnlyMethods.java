@@ -1,11 +1,11 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
-import java.sql.ResultSet;
-import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlyMethods {
 
     /** MySQL counts these statements for each session, also inside of stored routines. */
-    private static final String WRITES = "SHOW SESSION STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select',"
-            + " 'Com_update', 'Com_update_multi', 'Com_delete', 'Com_delete_multi', 'Com_replace', 'Com_replace_select')";
+    private static final String WRITES =
+            "SHOW SESSION STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select',"
+                    + " 'Com_update', 'Com_update_multi', 'Com_delete', 'Com_delete_multi', 'Com_replace', 'Com_replace_select')";
 
     private static final long NOT_WATCHED = -1;
 

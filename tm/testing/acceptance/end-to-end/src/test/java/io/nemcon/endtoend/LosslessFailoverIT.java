@@ -1,11 +1,12 @@
 package io.nemcon.endtoend;
 
-import io.nemcon.client.context.JoinedScope;
-import org.junit.jupiter.params.provider.ValueSource;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.context.JoinedScope;
+import io.nemcon.client.context.ServiceCall;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer.Counter;
 import io.nemcon.core.protocol.DeciderQuery;
@@ -25,6 +26,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An asynchronous standby takes over while the application that has written is idle. Another application has the active
@@ -190,12 +192,14 @@ class LosslessFailoverIT extends EndToEnd {
         writer.userTransaction().commit();
     }
 
-    @SuppressWarnings("try") // The scope only has to be closed.
     private void sellAsCalledService(int id) throws Exception {
         other.userTransaction().begin();
-        try (JoinedScope call = writer.propagation().join(other.propagation().require())) {
+        ServiceCall call = requireNonNull(other.propagation().beginCall());
+        JoinedScope served = writer.propagation().joinOnce(call.numbered(), "sell");
+        try (served) {
             insertSale(id);
         }
+        call.received(requireNonNull(served.receipt()));
         other.userTransaction().commit();
     }
 

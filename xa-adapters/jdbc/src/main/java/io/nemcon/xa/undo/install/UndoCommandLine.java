@@ -1,7 +1,7 @@
 package io.nemcon.xa.undo.install;
 
-import io.nemcon.core.text.Shell;
 import io.nemcon.agent.JdbcPasswords;
+import io.nemcon.core.text.Shell;
 
 /** Formats the command that installs an undo log, so that users can copy it from error messages. */
 public final class UndoCommandLine {
