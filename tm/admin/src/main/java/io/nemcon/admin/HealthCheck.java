@@ -13,11 +13,13 @@ import io.nemcon.admin.rules.RefusalRules;
 import io.nemcon.admin.rules.RowWaitRules;
 import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RegistryAnswer.ServiceInfo;
+import io.nemcon.core.text.Plurals;
 import io.nemcon.node.health.Area;
 import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
@@ -123,11 +125,11 @@ public final class HealthCheck {
 
     /** The list begins with the oldest, so one page shows whether any is overdue. */
     private void checkTransactions() throws AskFailedException, InterruptedException {
-        Page<TransactionInfo> oldest = Listings.transactions(client, 0, PAGE);
-        boolean more = oldest.next() != null;
-        oldest.rows().forEach(one -> applications.put(one.gtrid().toString(), one.owner()));
-        found.addAll(WorkRules.transactions(oldest.rows(), more, nowMs));
-        areas.put(Area.TRANSACTIONS, oldest.rows().size() + (more ? "+" : "") + " unfinished");
+        Answer.Transactions page = client.query(new Query.Transactions(0, PAGE), Answer.Transactions.class);
+        List<TransactionInfo> oldest = page.transactions();
+        oldest.forEach(one -> applications.put(one.gtrid().toString(), one.owner()));
+        found.addAll(WorkRules.transactions(oldest, page.more(), nowMs));
+        areas.put(Area.TRANSACTIONS, oldest.size() + (page.more() ? "+" : "") + " unfinished");
     }
 
     private void checkIncidents(Predicate<IncidentInfo> wanted) throws AskFailedException, InterruptedException {
@@ -160,6 +162,13 @@ public final class HealthCheck {
         client.aliases().stream()
                 .filter(alias -> names.contains(alias.other()) || names.contains(alias.recovered()))
                 .forEach(alias -> found.add(DatabaseRules.otherName(alias)));
+        long unscanned =
+                databases.stream().filter(one -> one.row().scanWanted()).count();
+        if (unscanned > 0) {
+            areas.computeIfPresent(
+                    Area.TRANSACTIONS,
+                    (_, known) -> known + ", " + Plurals.count(unscanned, "database") + " not scanned");
+        }
         areas.put(Area.DATABASES, databases.size() + " known");
     }
 

@@ -32,7 +32,7 @@ public record IncidentView(
         String tx = Advice.tx(incident);
         Gtrid gtrid = Gtrid.parse(tx == null ? incident.branch() : tx);
         if (gtrid != null) {
-            databases.addAll(TransactionView.ask(client, gtrid).databases());
+            databases.addAll(TransactionView.ask(client, gtrid.toString()).databases());
         }
         boolean isLoss = incident.kind() == IncidentKind.RESOURCE_SET_BACK && incident.closing() == null;
         return new IncidentView(incident, List.copyOf(databases), isLoss ? Loss.ask(client, incident) : null);

@@ -16,13 +16,20 @@ import java.util.List;
  */
 public record InstanceRemoval(boolean dryRun, String refusal, InstanceKey key) {
 
-    /** @throws AskFailedException also if there is no such instance */
-    public static InstanceRemoval run(GroupClient client, Operator operator, InstanceKey key, boolean dryRun)
+    /**
+     * @param sinceMs the time of its registration as the operator has seen it; 0 if that is not known
+     * @throws AskFailedException also if there is no such instance
+     */
+    public static InstanceRemoval run(
+            GroupClient client, Operator operator, InstanceKey key, long sinceMs, boolean dryRun)
             throws AskFailedException, InterruptedException {
         String lookup = "nemcon service show " + key.service();
         List<InstanceDetails> found = client.detailsOf(List.of(key));
         if (found.isEmpty()) {
             throw AskFailedException.missing("there is no instance " + key + ": '" + lookup + "' lists the ids");
+        }
+        if (sinceMs != 0 && sinceMs != found.get(0).registeredMs()) {
+            return new InstanceRemoval(dryRun, "instance " + key + " has registered again since you looked", key);
         }
         OperatorCommand removal =
                 new OperatorCommand.RemoveInstance(key, found.get(0).registeredMs());

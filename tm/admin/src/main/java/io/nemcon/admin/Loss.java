@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ public record Loss(
         List<IncidentInfo> lost = new ArrayList<>();
         List<IncidentInfo> held = new ArrayList<>();
         List<IncidentInfo> others = new ArrayList<>();
-        for (IncidentInfo open : Listings.allIncidents(client)) {
+        for (IncidentInfo open : Listings.allIncidents(client, false)) {
             boolean isHere = open.resource().equals(incident.resource());
             if (open.kind() == IncidentKind.RESOURCE_SET_BACK && open.incident() != incident.incident()) {
                 others.add(open);
@@ -107,6 +108,12 @@ public record Loss(
                 .map(other -> other.getKey().value())
                 .sorted()
                 .toList();
+    }
+
+    /** Whether it has incidents about lost or held branches beside those with these numbers. */
+    public boolean hasOtherIncidentsThan(List<String> seen) {
+        return Stream.concat(lostBranches.stream(), held.stream())
+                .anyMatch(one -> !seen.contains(String.valueOf(one.incident())));
     }
 
     /** Says from when commits are missing, and where their other parts may be. */

@@ -44,16 +44,37 @@ public final class ActionJson {
             String commit,
 
             @Doc("Those to roll back.") @Optional String rollback,
+
+            @Doc(
+                    "The numbers of the lost and held branches' incidents that you have seen, separated by commas. Refused if there are others.")
+            @Optional
+            String seen,
+
+            @Inline Request request) {}
+
+    public record ReleaseRequest(
+            @Doc("The lock's releaseToken as you have seen it. Only a dry run may leave it out.") @Optional
+            String token,
+
             @Inline Request request) {}
 
     public record RemoveRequest(
             @Doc("Confirms that you have resolved its remaining branches and incidents by hand.") @Optional
             boolean settled,
 
+            @Doc(
+                    "The sum of its unfinished branches and open incidents as you have seen it. Refused if it has changed.")
+            @Optional
+            String left,
+
             @Inline Request request) {}
 
     public record InstanceRequest(
             @Doc("The id of the instance.") String id,
+
+            @Doc("Its field 'since' as you have seen it. Refused if it has registered again.") @Optional
+            String since,
+
             @Inline Request request) {}
 
     public record MemberRequest(
@@ -62,7 +83,12 @@ public final class ActionJson {
             @Inline Request request) {}
 
     public record TransferRequest(
-            @Doc("host:port") @Optional String node, @Inline Request request) {}
+            @Doc("host:port") @Optional String node,
+
+            @Doc("The leader as you have seen it. Refused if another node leads.") @Optional
+            String from,
+
+            @Inline Request request) {}
 
     public record Acceptance(
             boolean dryRun,

@@ -2,6 +2,7 @@ package io.nemcon.admin.group;
 
 import io.nemcon.admin.group.JsonSchemas.Doc;
 import io.nemcon.admin.group.JsonSchemas.Inline;
+import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.protocol.Answer;
 import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.recent.DecisionCounts;
@@ -74,10 +75,22 @@ public final class ActivityJson {
             String subject,
 
             @Doc("open, refused, not-checked, note or accepted. Later releases may add others.")
-            String status) {
+            String status,
+
+            @Doc("What can go wrong; null if this node's release does not know the id.") @Nullable
+            String consequence,
+
+            @Doc("What to do about it; null likewise.") @Nullable
+            String remedy) {
 
         static ApplicationRisk of(RiskReport.Entry entry) {
-            return new ApplicationRisk(entry.id(), JsonText.nullIfEmpty(entry.subject()), entry.status());
+            RiskKind kind = RiskKind.withId(entry.id()).orElse(null);
+            return new ApplicationRisk(
+                    entry.id(),
+                    JsonText.nullIfEmpty(entry.subject()),
+                    entry.status(),
+                    kind == null ? null : kind.consequence(),
+                    kind == null ? null : kind.remedy());
         }
     }
 

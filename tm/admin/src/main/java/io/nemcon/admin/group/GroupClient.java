@@ -112,7 +112,8 @@ public final class GroupClient implements AutoCloseable {
     public String refusalOf(Command.FromOperator command, boolean dryRun, String subject, String lookup)
             throws AskFailedException, InterruptedException {
         if (dryRun) {
-            return query(new Query.Rehearse(command), Answer.Rehearsed.class).refusal();
+            return LedgerRefusals.forDisplay(
+                    query(new Query.Rehearse(command), Answer.Rehearsed.class).refusal());
         }
         Result result;
         try {

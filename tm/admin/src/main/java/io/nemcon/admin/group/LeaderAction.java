@@ -18,9 +18,23 @@ public record LeaderAction(
         WireEndpoint leader,
         @Nullable String missed) {
 
-    /** @param wanted the new leader; null for any voter that answers */
-    public static LeaderAction run(GroupClient client, Operator operator, @Nullable WireEndpoint wanted, boolean dryRun)
+    /**
+     * @param seen the leader as the operator has seen it; null if that is not known
+     * @param wanted the new leader; null for any voter that answers
+     */
+    public static LeaderAction run(
+            GroupClient client,
+            Operator operator,
+            @Nullable WireEndpoint seen,
+            @Nullable WireEndpoint wanted,
+            boolean dryRun)
             throws AskFailedException, InterruptedException {
+        WireEndpoint now =
+                seen == null ? null : client.members(MemberRequest.list()).leader();
+        if (now != null && !now.equals(seen)) {
+            throw new AskFailedException(
+                    ExitCodes.FAILED, "the leader has changed since you looked: it is " + now + ", not " + seen);
+        }
         MemberList before = client.members(
                 new MemberRequest(MemberRequest.Verb.TRANSFER, wanted, dryRun, operator.who(), operator.why()));
         if (dryRun || !before.changed()) {

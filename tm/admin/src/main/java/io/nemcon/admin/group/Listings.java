@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -41,24 +42,21 @@ public final class Listings {
         return more ? place.apply(rows.get(rows.size() - 1)).toString() : null;
     }
 
-    /** Transactions that are not over, the oldest first. */
-    public static Page<TransactionInfo> transactions(GroupClient client, long after, int limit)
-            throws AskFailedException, InterruptedException {
-        return transactions(client.query(new Query.Transactions(after, limit), Answer.Transactions.class));
-    }
-
-    /** Those of them that fit. */
+    /** Transactions that are not over and fit, the oldest first. */
     public static Page<TransactionInfo> transactions(GroupClient client, Query.Search search)
             throws AskFailedException, InterruptedException {
-        return transactions(client.query(search, Answer.Transactions.class));
-    }
-
-    private static Page<TransactionInfo> transactions(Answer.Transactions page) {
+        List<UnscannedDatabase> unscanned = UnscannedDatabase.ask(client);
+        Answer.Transactions page = client.query(search, Answer.Transactions.class);
         String next = next(page.transactions(), page.more(), TransactionInfo::place);
-        return Page.of(page.transactions(), next, TransactionJson.Transaction::of, TransactionJson.Transactions::new);
+        return Page.of(
+                page.transactions(),
+                next,
+                info -> TransactionJson.Transaction.of(info, TransactionState.ofUnfinished(info)),
+                (rows, more) -> new TransactionJson.Transactions(
+                        rows, more, unscanned, JsonText.nullIfEmpty(UnscannedDatabase.warning(unscanned))));
     }
 
-    private static boolean contains(String name, String part) {
+    static boolean contains(String name, String part) {
         return name.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
     }
 
@@ -70,13 +68,14 @@ public final class Listings {
         return Page.of(page.incidents(), next, TransactionJson.Incident::of, TransactionJson.Incidents::new);
     }
 
-    /** All open incidents, the oldest first. */
-    public static List<IncidentInfo> allIncidents(GroupClient client) throws AskFailedException, InterruptedException {
+    /** All open incidents, or all closed ones that are kept, the oldest first. */
+    public static List<IncidentInfo> allIncidents(GroupClient client, boolean closed)
+            throws AskFailedException, InterruptedException {
         List<IncidentInfo> all = new ArrayList<>();
         Answer.Incidents page;
         do {
             long after = all.isEmpty() ? 0 : all.getLast().incident();
-            page = client.query(new Query.Incidents(after, Query.PAGE_ROWS_MAX, false), Answer.Incidents.class);
+            page = client.query(new Query.Incidents(after, Query.PAGE_ROWS_MAX, closed), Answer.Incidents.class);
             all.addAll(page.incidents());
         } while (page.more());
         return all;
@@ -175,15 +174,53 @@ public final class Listings {
         return Page.of(page.services(), next, ServiceJson.Service::of, ServiceJson.Services::new);
     }
 
-    /** The instances of a service, by id. Fails if it has none. */
-    public static ServiceView instances(GroupClient client, ServiceName service, String after, int limit)
+    /** Counts all instances of a service by zone. Fails if it has none. */
+    public static ServiceJson.Zones zones(GroupClient client, ServiceName service)
             throws AskFailedException, InterruptedException {
-        RegistryAnswer.Instances page =
-                client.query(new RegistryQuery.Instances(service, after, limit), RegistryAnswer.Instances.class);
-        if (page.instances().isEmpty() && after.isEmpty()) {
-            throw AskFailedException.missing(
-                    "service " + service + " has no registered instance: 'nemcon service list' shows all services");
+        Map<String, List<RegisteredInstance>> zones =
+                select(client, service, InstanceFilter.ALL, "", Integer.MAX_VALUE).instances().stream()
+                        .collect(
+                                Collectors.groupingBy(row -> row.instance().zone(), TreeMap::new, Collectors.toList()));
+        return new ServiceJson.Zones(zones.entrySet().stream()
+                .map(zone -> new ServiceJson.Zone(
+                        JsonText.nullIfEmpty(zone.getKey()),
+                        zone.getValue().size(),
+                        zone.getValue().stream()
+                                .filter(RegisteredInstance::isUp)
+                                .count()))
+                .toList());
+    }
+
+    private static RegistryAnswer.Instances select(
+            GroupClient client, ServiceName service, InstanceFilter filter, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        List<RegisteredInstance> selected = new ArrayList<>();
+        String last = after;
+        while (true) {
+            RegistryAnswer.Instances page = client.query(
+                    new RegistryQuery.Instances(service, last, Query.PAGE_ROWS_MAX), RegistryAnswer.Instances.class);
+            if (page.instances().isEmpty() && last.isEmpty()) {
+                throw AskFailedException.missing(
+                        "service " + service + " has no registered instance: 'nemcon service list' shows all services");
+            }
+            page.instances().stream().filter(filter::selects).forEach(selected::add);
+            if (!page.more() || selected.size() > limit) {
+                return new RegistryAnswer.Instances(
+                        page.incarnation(),
+                        page.index(),
+                        selected.stream().limit(limit).toList(),
+                        selected.size() > limit);
+            }
+            last = page.instances().getLast().key().id();
         }
+    }
+
+    /** The selected instances of a service, by id. Fails if it has none at all. */
+    public static ServiceView instances(
+            GroupClient client, ServiceName service, InstanceFilter filter, String after, int limit)
+            throws AskFailedException, InterruptedException {
+        Query.requirePage(limit);
+        RegistryAnswer.Instances page = select(client, service, filter, after, limit);
         String next = next(page.instances(), page.more(), row -> row.key().id());
         List<InstanceKey> keys =
                 page.instances().stream().map(RegisteredInstance::key).toList();

@@ -25,7 +25,11 @@ public final class LockJson {
             int holderCount,
             @Doc("The first 16 holders.") List<Claimant> holders,
             int waiterCount,
-            @Doc("The first 16 waiters.") List<Claimant> waiters) {
+            @Doc("The first 16 waiters.") List<Claimant> waiters,
+
+            @Doc("The highest fencing token of the listed holders, which a release has to name; null without holders.")
+            @Nullable
+            String releaseToken) {
         public static Lock of(LockInfo lock) {
             return new Lock(
                     lock.lock().value(),
@@ -33,7 +37,8 @@ public final class LockJson {
                     lock.holderCount(),
                     lock.holders().stream().map(Claimant::of).toList(),
                     lock.waiterCount(),
-                    lock.waiters().stream().map(Claimant::of).toList());
+                    lock.waiters().stream().map(Claimant::of).toList(),
+                    lock.holders().isEmpty() ? null : String.valueOf(LockJson.releaseToken(lock)));
         }
     }
 
@@ -88,6 +93,14 @@ public final class LockJson {
                     : new Election(
                             LockJson.election(lock), leader.name(), leader.note(), leader.token(), lock.waiterCount());
         }
+    }
+
+    /** See {@link Lock#releaseToken}; 0 without holders. */
+    public static long releaseToken(LockInfo lock) {
+        return lock.holders().stream()
+                .mapToLong(LockAnswer.Claimant::token)
+                .max()
+                .orElse(0);
     }
 
     /** Returns who leads; null if nobody does. */

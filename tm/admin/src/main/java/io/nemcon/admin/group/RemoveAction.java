@@ -4,6 +4,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.OperatorCommand;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The removal of a database or queue that is gone for good.
@@ -17,12 +18,27 @@ public record RemoveAction(boolean dryRun, String refusal, ResourceRow before) {
      * Fails if there is no such resource.
      *
      * @param settled whether a person has settled what is left there
+     * @param left the unfinished branches and open incidents that the operator has seen; null if that is not known
      */
     public static RemoveAction run(
-            GroupClient client, Operator operator, ResourceName resource, boolean settled, boolean dryRun)
+            GroupClient client,
+            Operator operator,
+            ResourceName resource,
+            boolean settled,
+            @Nullable Long left,
+            boolean dryRun)
             throws AskFailedException, InterruptedException {
         Command.FromOperator command = operator.asks(new OperatorCommand.RemoveResource(resource, settled));
         ResourceRow before = Lookups.resource(client, resource);
+        long leftNow = (long) before.unfinished() + before.incidentsOpen();
+        if (left != null && left != leftNow) {
+            return new RemoveAction(
+                    dryRun,
+                    "resource " + resource
+                            + " has changed since you looked: its unfinished branches and open incidents now number "
+                            + leftNow + ", not " + left,
+                    before);
+        }
         String refusal = client.refusalOf(command, dryRun, "resource " + resource, "nemcon resource show " + resource);
         return new RemoveAction(dryRun, refusal, before);
     }

@@ -1,10 +1,8 @@
 package io.nemcon.admin.group;
 
 import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.Answer.TransactionDetail;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.OperatorCommand;
-import io.nemcon.core.protocol.Query;
 
 /**
  * An operator's decision on a transaction that nobody else can decide.
@@ -12,7 +10,7 @@ import io.nemcon.core.protocol.Query;
  * @param refusal why it was or would be refused; empty if it was or would be carried out
  * @param transaction as it is after that
  */
-public record ResolveAction(Decision decision, boolean dryRun, String refusal, TransactionDetail transaction) {
+public record ResolveAction(Decision decision, boolean dryRun, String refusal, TransactionView transaction) {
 
     public static ResolveAction run(
             GroupClient client, Operator operator, Gtrid gtrid, Decision decision, boolean dryRun)
@@ -22,9 +20,9 @@ public record ResolveAction(Decision decision, boolean dryRun, String refusal, T
                 dryRun,
                 "tx " + gtrid,
                 "nemcon tx show " + gtrid);
-        TransactionDetail now = GroupClient.askAfter(
+        TransactionView now = GroupClient.askAfter(
                 dryRun || !refusal.isEmpty() ? "" : "tx " + gtrid + " is decided",
-                () -> client.query(new Query.Transaction(gtrid), TransactionDetail.class));
+                () -> TransactionView.ask(client, gtrid.toString()));
         return new ResolveAction(decision, dryRun, refusal, now);
     }
 
@@ -32,6 +30,6 @@ public record ResolveAction(Decision decision, boolean dryRun, String refusal, T
         return new ActionJson.Resolved(
                 decision,
                 ActionJson.Acceptance.of(dryRun, refusal),
-                TransactionJson.TransactionDetail.of(transaction, null));
+                TransactionJson.TransactionDetail.of(transaction.detail(), transaction.state(), null));
     }
 }

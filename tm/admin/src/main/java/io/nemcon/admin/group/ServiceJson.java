@@ -31,6 +31,15 @@ public final class ServiceJson {
         }
     }
 
+    public record Zones(List<Zone> zones) {}
+
+    public record Zone(
+            @Doc("Null for the instances that name none.") @Nullable
+            String zone,
+
+            int instances,
+            @Doc("Those that are up and not suspect.") long up) {}
+
     public record Instances(
             String service,
             long index,

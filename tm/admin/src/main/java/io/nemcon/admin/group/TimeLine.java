@@ -125,7 +125,7 @@ final class TimeLine {
         }
     }
 
-    private static String because(Reason reason) {
+    static String because(Reason reason) {
         return switch (reason) {
             case NONE -> "";
             case APPLICATION -> ": its application rolled it back";

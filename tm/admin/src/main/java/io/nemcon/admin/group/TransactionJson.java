@@ -25,7 +25,15 @@ public final class TransactionJson {
     private TransactionJson() {}
 
     public record Transactions(
-            List<Transaction> transactions, @Inline Page.More more) {}
+            List<Transaction> transactions,
+            @Inline Page.More more,
+
+            @Doc(
+                    "Databases that may have prepared branches of further transactions, which the group does not know yet.")
+            List<UnscannedDatabase> unscanned,
+
+            @Doc("The same as a sentence; null if there are none.") @Nullable
+            String warning) {}
 
     public record Transaction(
             @Doc("Id of the transaction.") String tx,
@@ -48,8 +56,10 @@ public final class TransactionJson {
             List<String> resources,
 
             @Doc("Position in the list. Pass it as 'after' to continue after this row.")
-            long place) {
-        static Transaction of(TransactionInfo info) {
+            long place,
+
+            @Inline TransactionState state) {
+        static Transaction of(TransactionInfo info, TransactionState state) {
             Session owner = new Session(
                     info.gtrid().session().toString(), JsonText.nullIfEmpty(info.owner()), info.ownerAlive());
             return new Transaction(
@@ -61,7 +71,8 @@ public final class TransactionJson {
                     info.branches(),
                     info.unfinished(),
                     names(info.resources()),
-                    info.place());
+                    info.place(),
+                    state);
         }
     }
 
@@ -86,10 +97,11 @@ public final class TransactionJson {
             @Doc("An operator's decision.") @Nullable Resolution resolution,
             List<Incident> incidents,
             @Inline @Nullable History history) {
-        static TransactionDetail of(Answer.TransactionDetail detail, @Nullable History history) {
+        static TransactionDetail of(
+                Answer.TransactionDetail detail, TransactionState state, @Nullable History history) {
             Answer.Resolution resolved = detail.resolution();
             return new TransactionDetail(
-                    Transaction.of(detail.info()),
+                    Transaction.of(detail.info(), state),
                     detail.left().stream()
                             .map(branch -> Branch.of(detail.info(), branch))
                             .toList(),
@@ -139,7 +151,15 @@ public final class TransactionJson {
 
             @Doc("What has happened, in order. The leader remembers the newest 20,000 events of all transactions; the"
                     + " decision, incidents and an operator's decision are kept longer.")
-            List<TransactionEvent> timeline) {}
+            List<TransactionEvent> timeline,
+
+            @Doc("Databases that may have a prepared branch of it which the group does not know.")
+            List<UnscannedDatabase> unscanned,
+
+            @Doc("The decisions that the group would accept from an operator. Only the HTTP API has this field.")
+            @Optional
+            @Nullable
+            List<Decision> decisions) {}
 
     public record TransactionEvent(
             @Nullable Instant at,

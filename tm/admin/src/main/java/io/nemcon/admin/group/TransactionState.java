@@ -7,6 +7,7 @@ import io.nemcon.core.protocol.Answer.TransactionDetail;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
+import io.nemcon.node.health.Phrases;
 import io.nemcon.node.recent.TransactionEvent;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -82,7 +83,8 @@ public record TransactionState(
         TransactionInfo info = view.detail().info();
         String finished = ". The group knows of no unfinished branch.";
         return switch (info.outcome()) {
-            case COMMITTED -> new TransactionState(Kind.COMMITTED, "It has committed" + finished);
+            case COMMITTED ->
+                new TransactionState(Kind.COMMITTED, "It has committed" + finished).and(lossWarning(view.losses()));
             case ABORTED ->
                 hasRecord(view)
                         ? new TransactionState(
@@ -95,6 +97,16 @@ public record TransactionState(
                 unknown("The group does not know this id. It is mistyped, belongs to another group, or is older than"
                         + " the outcomes that are kept. No branch of it has been reported.");
         };
+    }
+
+    private static String lossWarning(List<IncidentInfo> losses) {
+        return losses.isEmpty()
+                ? ""
+                : "If it used one of these databases, check there, because they have lost commits: "
+                        + Phrases.some(losses.stream()
+                                .map(loss -> loss.resource() + " (incident " + loss.incident() + ")")
+                                .toList())
+                        + ".";
     }
 
     private static TransactionState ofUndecided(TransactionView view) {

@@ -1,6 +1,7 @@
 package io.nemcon.admin.group;
 
 import io.nemcon.client.internal.IncidentAdvice;
+import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ForeignText;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a transaction's id from what an operator pastes: the id itself, a branch's id, or the name of a branch in
@@ -21,7 +23,8 @@ import java.util.regex.Pattern;
 public final class TxId {
 
     /** The console's name for a transaction: its session and its sequence number. */
-    private static final Pattern SHORT_NAME = Pattern.compile("s([1-9]\\d{0,17})(?:-| ?#)([1-9]\\d{0,17})");
+    private static final Pattern SHORT_NAME =
+            Pattern.compile("s([1-9]\\d{0,17})(?:-| ?#)([1-9]\\d{0,17})", Pattern.CASE_INSENSITIVE);
 
     /** Restores of the group through which a short name is looked for. */
     private static final int INCARNATIONS_MAX = 16;
@@ -77,6 +80,11 @@ public final class TxId {
             }
         }
         return decisions;
+    }
+
+    /** Returns null unless the text is the id of a branch, or its name in PostgreSQL. */
+    static @Nullable BranchId branchIn(String pasted) {
+        return BranchId.parse(pasted.substring(pasted.indexOf(':') + 1).strip());
     }
 
     /** @throws IllegalArgumentException if there is no transaction's id in it */

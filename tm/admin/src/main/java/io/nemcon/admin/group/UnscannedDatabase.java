@@ -39,7 +39,7 @@ public record UnscannedDatabase(
         return report != null
                         && report.faults().stream().map(AgentRules::ruleOf).anyMatch(Rule.DATABASE_UNREACHABLE::equals)
                 ? "its agent cannot reach it"
-                : "its agent has not reported a scan yet";
+                : "a further scan is due";
     }
 
     /** Returns a sentence about these databases; empty if there are none. */

@@ -91,7 +91,7 @@ public final class DatabaseRules {
                         : "If an application dies now, its rows there stay locked until an agent is back.",
                 row.oldestDecidedMs(),
                 "Start an application that uses the database, or a standalone agent. If they are running, their logs"
-                        + " say why they do not accept it");
+                        + " say why they do not accept it. If the database is gone for good, remove it");
     }
 
     private Problem silent() {

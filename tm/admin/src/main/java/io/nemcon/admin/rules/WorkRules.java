@@ -62,11 +62,11 @@ public final class WorkRules {
                 Rule.LOCK_WAIT,
                 lock.lock().value(),
                 "",
-                Plurals.count(lock.waiterCount(), "process waits", "processes wait") + " for lock " + lock.lock(),
+                Plurals.count(lock.waiterCount(), "request waits", "requests wait") + " for lock " + lock.lock(),
                 "The lock is held by " + holder + ".",
                 nowMs - lock.waiters().get(0).ageMs(),
                 "application " + lock.waiters().get(0).name(),
-                "See what the holder does"));
+                "Look in the holder's log whether it still works, and release the lock if it hangs"));
     }
 
     /** Returns the problem of a service, if it has one. */

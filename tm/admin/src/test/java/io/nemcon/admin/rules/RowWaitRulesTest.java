@@ -9,6 +9,7 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.node.health.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,21 @@ class RowWaitRulesTest {
         assertThat(RowWaitRules.of(List.of(waiter("orders", 20_000, new LockHolder.Transaction(gtrid(7)))), NOW))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.detail()).contains(gtrid(7).toString()));
+    }
+
+    @Test
+    void aQueueForOneRowIsOneProblemOfItsHolder() {
+        List<BlockedTransaction> queue = new ArrayList<>();
+        for (int place = 1; place < 60; place++) {
+            queue.add(waiter("orders", 20_000 - place, new LockHolder.Transaction(gtrid(20_000))));
+            queue.add(waiter("orders", 20_000 - place, new LockHolder.Transaction(gtrid(20_001 - place))));
+        }
+        queue.add(waiter("orders", 20_000, IN_POSTGRES));
+
+        assertThat(RowWaitRules.of(queue, NOW)).singleElement().satisfies(problem -> {
+            assertThat(problem.summary()).isEqualTo("60 transactions wait for rows in orders");
+            assertThat(problem.advice()).contains("pg_terminate_backend(4711)");
+        });
     }
 
     @Test

@@ -66,7 +66,7 @@ record GroupDependencies(GroupClient client, ResourceName resource, Inventory in
 
     private List<Obstacle> obstaclesToRemoval() throws AskFailedException, InterruptedException {
         try {
-            RemoveAction removal = RemoveAction.run(client, REHEARSAL, resource, false, true);
+            RemoveAction removal = RemoveAction.run(client, REHEARSAL, resource, false, null, true);
             if (!removal.refusal().isEmpty()) {
                 return List.of(new Obstacle(
                         "the group still needs the database, so 'nemcon resource remove' would be refused too",

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Prints the risks of applications, the most urgent first. Processes with the same name and risk share a row. */
 final class RiskTable {
@@ -39,10 +40,12 @@ final class RiskTable {
         if (processes.size() > ROWS_MAX) {
             out.println("and " + Plurals.count(processes.size() - ROWS_MAX, "more row") + "; see --output json");
         }
-        if (processes.keySet().stream().anyMatch(row -> row.urgency == Urgency.NEEDS_ATTENTION)) {
-            out.println(
-                    "Each application's log has the details of its risks, and docs/reference/risks.md has the remedies.");
-        }
+        applications.stream()
+                .flatMap(one -> Objects.requireNonNullElse(one.risks(), List.<ApplicationRisk>of()).stream())
+                .filter(risk -> urgencyOf(risk) == Urgency.NEEDS_ATTENTION && risk.consequence() != null)
+                .map(risk -> risk.id() + ": " + risk.consequence() + " " + risk.remedy())
+                .distinct()
+                .forEach(out::println);
     }
 
     private static List<Row> rowsOf(Application application) {

@@ -1,8 +1,8 @@
 package io.nemcon.cli.operator;
 
-import io.nemcon.core.text.Shell;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.core.text.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

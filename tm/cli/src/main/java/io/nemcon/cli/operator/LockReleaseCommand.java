@@ -4,6 +4,7 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.LockJson;
 import io.nemcon.admin.group.ReleaseAction;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockAnswer.LockInfo;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:released; with --dry-run: would be released",
-            "1:refused, or nobody holds it; with --dry-run: would be refused",
+            "1:refused, or those holders no longer hold it; with --dry-run: would be refused",
             "2:wrong usage",
             "3:no leader answered; nothing was changed",
             "4:the leader's answer was lost, so it may have been released; check with 'nemcon lock show'"
@@ -45,6 +46,14 @@ final class LockReleaseCommand extends GroupTask {
     @SuppressWarnings("unused")
     private boolean force;
 
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description =
+                    "The highest fencing token of the holders that 'nemcon lock show' lists. Required unless this is"
+                            + " a dry run, so that no later holder can lose the lock.")
+    private long token;
+
     @Mixin
     private Person person = new Person();
 
@@ -55,7 +64,7 @@ final class LockReleaseCommand extends GroupTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         LockName name = new LockName(lock);
-        ReleaseAction release = ReleaseAction.run(client, person.operator(), name, dryRun);
+        ReleaseAction release = ReleaseAction.run(client, person.operator(), name, token, dryRun);
         String refusal = release.refusal();
         LockInfo before = release.before();
         if (isJson()) {
@@ -69,6 +78,7 @@ final class LockReleaseCommand extends GroupTask {
             Details details = new Details(out).line("lock", name + (dryRun ? " would be" : " is") + " taken away");
             if (before != null) {
                 before.holders().forEach(holder -> details.line("from", LockText.claimant(before, holder)));
+                details.line("token", String.valueOf(LockJson.releaseToken(before)));
             }
         }
         return ExitCodes.DONE;

@@ -64,6 +64,12 @@ final class ResourceRemoveCommand extends LedgerTask {
                     + " incidents as closed.")
     private boolean settled;
 
+    @Option(
+            names = "--left",
+            paramLabel = "NUMBER",
+            description = "Refuse unless its unfinished branches and open incidents still add up to this number.")
+    private @Nullable Long left;
+
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
     private boolean dryRun;
 
@@ -80,7 +86,7 @@ final class ResourceRemoveCommand extends LedgerTask {
                 .map(ResourceRow::resource)
                 .toList();
         for (ResourceName name : names) { // If one is refused, none is removed.
-            String refusal = RemoveAction.run(client, person.operator(), name, settled, true)
+            String refusal = RemoveAction.run(client, person.operator(), name, settled, left, true)
                     .refusal();
             if (!refusal.isEmpty()) {
                 say((dryRun ? "would be refused: " : "refused: ") + refusal);
@@ -100,7 +106,7 @@ final class ResourceRemoveCommand extends LedgerTask {
 
     private int remove(GroupClient client, ResourceName name, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, dryRun);
+        RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, left, dryRun);
         String refusal = remove.refusal();
         if (isJson()) {
             out.println(JsonText.of(remove.json()));

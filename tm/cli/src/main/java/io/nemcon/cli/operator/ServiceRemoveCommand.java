@@ -9,6 +9,7 @@ import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.InstanceKey;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +39,13 @@ final class ServiceRemoveCommand extends GroupTask {
     @Parameters(index = "1", paramLabel = "ID", description = "Id of the instance, as 'nemcon service show' lists it.")
     private String id = "";
 
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description =
+                    "Refuse unless it has been registered since this time, which 'nemcon service show --output json' prints.")
+    private Instant since = Instant.EPOCH;
+
     @Mixin
     private Person person = new Person();
 
@@ -48,7 +56,7 @@ final class ServiceRemoveCommand extends GroupTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         InstanceKey key = new InstanceKey(new ServiceName(service), id);
-        InstanceRemoval removal = InstanceRemoval.run(client, person.operator(), key, dryRun);
+        InstanceRemoval removal = InstanceRemoval.run(client, person.operator(), key, since.toEpochMilli(), dryRun);
         if (isJson()) {
             out.println(JsonText.of(removal.json()));
         }

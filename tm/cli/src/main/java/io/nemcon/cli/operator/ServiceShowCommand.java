@@ -3,6 +3,7 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.InstanceFilter;
 import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.Page;
@@ -18,6 +19,7 @@ import java.io.PrintWriter;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code nemcon service show}. */
@@ -34,13 +36,33 @@ final class ServiceShowCommand extends GroupTask {
     @Parameters(paramLabel = "SERVICE", description = "Name of the service.")
     private String service = "";
 
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description = "Only instances whose id or address contains this text.")
+    private String search = "";
+
+    @Option(
+            names = "--health",
+            paramLabel = "HEALTH",
+            description = "Only those that are up, suspect, draining, down or unknown.")
+    private String health = "";
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Only those in this zone.")
+    private String zone = "";
+
     @Mixin
     private Paging paging = new Paging();
 
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        ServiceView found = Listings.instances(client, new ServiceName(service), paging.after(), paging.limit());
+        ServiceView found = Listings.instances(
+                client,
+                new ServiceName(service),
+                new InstanceFilter(search, health, zone),
+                paging.after(),
+                paging.limit());
         Page<RegisteredInstance> page = found.instances();
         if (isJson()) {
             out.println(JsonText.of(found.json()));

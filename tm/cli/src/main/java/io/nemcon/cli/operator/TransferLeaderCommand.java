@@ -33,6 +33,9 @@ public final class TransferLeaderCommand extends GroupTask {
     @Option(names = "--to", paramLabel = "HOST:PORT", description = "The new leader (default: any voter that answers).")
     private String to = "";
 
+    @Option(names = "--from", paramLabel = "HOST:PORT", description = "Refuse unless this node is still the leader.")
+    private String from = "";
+
     @Option(names = "--dry-run", description = "Change nothing; only say whether it would be tried.")
     private boolean dryRun;
 
@@ -42,8 +45,12 @@ public final class TransferLeaderCommand extends GroupTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        LeaderAction transfer =
-                LeaderAction.run(client, person.operator(), to.isEmpty() ? null : WireEndpoint.parse(to), dryRun);
+        LeaderAction transfer = LeaderAction.run(
+                client,
+                person.operator(),
+                from.isEmpty() ? null : WireEndpoint.parse(from),
+                to.isEmpty() ? null : WireEndpoint.parse(to),
+                dryRun);
         if (isJson()) {
             out.println(JsonText.of(transfer.json()));
         } else {

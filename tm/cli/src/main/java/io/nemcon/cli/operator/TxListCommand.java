@@ -5,8 +5,10 @@ import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.Page;
+import io.nemcon.admin.group.TransactionJson;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
+import io.nemcon.core.protocol.Query;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -39,8 +41,12 @@ final class TxListCommand extends LedgerTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        Page<TransactionInfo> page = Listings.transactions(client, paging.afterNumber(), paging.limit());
+        Page<TransactionInfo> page =
+                Listings.transactions(client, new Query.Search(paging.afterNumber(), paging.limit(), null, "", ""));
         print(page, table(page.rows()), out);
+        if (!isJson() && page.json() instanceof TransactionJson.Transactions list && list.warning() != null) {
+            say(list.warning());
+        }
         return ExitCodes.DONE;
     }
 

@@ -74,7 +74,7 @@ final class TxResolveCommand extends LedgerTask {
         Decision decision = verb == Verb.commit ? Decision.COMMIT : Decision.ABORT;
         ResolveAction resolve = ResolveAction.run(client, person.operator(), gtrid, decision, dryRun);
         String refusal = resolve.refusal();
-        TransactionDetail now = resolve.transaction();
+        TransactionDetail now = resolve.transaction().detail();
         if (isJson()) {
             out.println(JsonText.of(resolve.json()));
         } else if (refusal.isEmpty()) {

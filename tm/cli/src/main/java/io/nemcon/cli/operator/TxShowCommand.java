@@ -4,11 +4,10 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.JsonText;
+import io.nemcon.admin.group.TransactionState;
 import io.nemcon.admin.group.TransactionView;
-import io.nemcon.admin.group.TxId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import io.nemcon.core.protocol.Answer.Deciders;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import io.nemcon.core.protocol.Answer.JoinedSession;
 import io.nemcon.core.protocol.Answer.Resolution;
@@ -16,7 +15,6 @@ import io.nemcon.core.protocol.Answer.TransactionDetail;
 import io.nemcon.core.protocol.Answer.TransactionInfo;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Outcome;
-import io.nemcon.core.protocol.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -28,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Shows a transaction: outcome, owner, joined sessions, unfinished branches, incidents.",
+        description = "Shows a transaction: state, owner, joined sessions, unfinished branches, incidents.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
 final class TxShowCommand extends LedgerTask {
@@ -42,12 +40,12 @@ final class TxShowCommand extends LedgerTask {
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        TransactionView found = TransactionView.ask(client, TxId.find(client, tx));
+        TransactionView found = TransactionView.ask(client, tx);
         if (isJson()) {
-            out.println(JsonText.of(found.json()));
+            out.println(JsonText.of(found.json(null)));
         } else {
             Details details = new Details(out);
-            print(found.detail(), found.deciders(), details, System.currentTimeMillis());
+            print(found.detail(), found.state(), details, System.currentTimeMillis());
             if (!found.databases().isEmpty()) {
                 details.line("databases", String.join(", ", found.databases()));
             }
@@ -55,35 +53,16 @@ final class TxShowCommand extends LedgerTask {
         return ExitCodes.DONE;
     }
 
-    private static String describe(Deciders deciders, TransactionInfo info) {
-        String resources = names(deciders.resources());
-        if (!deciders.silent().isEmpty()) {
-            String which = deciders.resources().size() == 1 ? resources : "one of " + resources;
-            return which + " as the last resource; no answer yet from " + names(deciders.silent());
-        }
-        return info.ownerAlive()
-                ? "the group, or the local commit of a last resource: " + resources
-                : "the application exited without reporting the outcome; look for its changes in: " + resources;
-    }
-
     private static String names(List<ResourceName> resources) {
         return resources.stream().map(ResourceName::value).collect(Collectors.joining(", "));
     }
 
-    private static void print(TransactionDetail detail, Deciders deciders, Details out, long nowMs) {
+    private static void print(TransactionDetail detail, TransactionState state, Details out, long nowMs) {
         TransactionInfo info = detail.info();
         Resolution resolution = detail.resolution();
         out.line("tx", info.gtrid().toString());
-        out.line("outcome", outcome(info, deciders));
-        if (isPresumed(detail)) {
-            out.line(
-                    "",
-                    "presumed abort: if it changed only one database, it may have been committed there in one"
-                            + " phase");
-        }
-        if (!deciders.resources().isEmpty()) {
-            out.line("decided by", describe(deciders, info));
-        }
+        out.line("state", state.state().name());
+        out.line("", state.summary());
         out.line("owner", owner(info));
         for (JoinedSession one : detail.joined()) {
             out.line("joined by", session(one.name(), one.session(), one.alive()));
@@ -102,7 +81,13 @@ final class TxShowCommand extends LedgerTask {
                     resolution.decision() + " by " + resolution.who() + ", "
                             + Text.moment(resolution.resolvedMs(), nowMs) + ": " + resolution.why());
         }
-        out.line("branches", branches(detail));
+        if (info.branches() > 0) {
+            out.line(
+                    "branches",
+                    info.outcome() == Outcome.FORGOTTEN
+                            ? info.branches() + " reported as prepared:"
+                            : info.unfinished() + " of " + info.branches() + " not reported finished:");
+        }
         if (detail.left().isEmpty() && !info.resources().isEmpty()) {
             out.line("", names(info.resources()));
         }
@@ -113,31 +98,11 @@ final class TxShowCommand extends LedgerTask {
             }
         }
         for (IncidentInfo incident : detail.incidents()) {
-            String state = incident.closing() == null ? "open" : "closed";
+            String status = incident.closing() == null ? "open" : "closed";
             out.line(
                     "incident",
-                    incident.incident() + ", " + state + ": " + incident.kind() + " of " + incident.resource());
+                    incident.incident() + ", " + status + ": " + incident.kind() + " of " + incident.resource());
         }
-    }
-
-    /** The outcome is unknown while a database may have committed the transaction without the group hearing of it. */
-    private static String outcome(TransactionInfo info, Deciders deciders) {
-        if (info.outcome() == Outcome.PENDING && !deciders.resources().isEmpty()) {
-            if (!deciders.silent().isEmpty()) {
-                return "UNKNOWN until its last resource answers";
-            }
-            return info.ownerAlive() ? "PENDING, or rolled back" : "UNKNOWN: no commit was reported to the group";
-        }
-        return info.outcome() + (info.reason() == Reason.NONE ? "" : " (" + info.reason() + ")");
-    }
-
-    /** Whether the group has only never heard of a commit, as it does not of those in one phase. */
-    private static boolean isPresumed(TransactionDetail detail) {
-        TransactionInfo info = detail.info();
-        boolean undecided = info.reason() == Reason.NONE
-                || info.reason() == Reason.BELOW_WATERMARK
-                || info.reason() == Reason.SESSION_ENDED;
-        return info.outcome() == Outcome.ABORTED && undecided && info.branches() == 0 && detail.resolution() == null;
     }
 
     private static String owner(TransactionInfo info) {
@@ -150,22 +115,5 @@ final class TxShowCommand extends LedgerTask {
             return session + ", which the group does not know or no longer knows";
         }
         return name + ", " + session + (alive ? ", alive" : ", ended");
-    }
-
-    private static String branches(TransactionDetail detail) {
-        TransactionInfo info = detail.info();
-        if (info.branches() > 0) {
-            return info.outcome() == Outcome.FORGOTTEN
-                    ? info.branches() + " reported as prepared:"
-                    : info.unfinished() + " of " + info.branches() + " not reported finished:";
-        }
-        return switch (info.outcome()) {
-            case PENDING ->
-                info.ownerAlive()
-                        ? "known only to its application until the transaction is decided"
-                        : "the group" + " knows of no unfinished branch";
-            case COMMITTED, ABORTED -> "the group knows of no unfinished branch";
-            case FORGOTTEN -> "none reported";
-        };
     }
 }

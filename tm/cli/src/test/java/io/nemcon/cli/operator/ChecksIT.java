@@ -337,7 +337,7 @@ class ChecksIT {
 
         for (String name : List.of(node.app + "-45", node.app + " #45")) {
             assertThat(run("tx", "show", name)).isZero();
-            assertThat(said).contains("tx          " + tx, "COMMITTED");
+            assertThat(said).contains("tx          " + tx, "COMMITTING");
         }
         assertThat(run("tx", "show", node.app + "-0")).isEqualTo(2);
     }

@@ -30,10 +30,8 @@ class DecidingDatabaseCommandsTest {
             node.endApp();
 
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx)).isZero();
-            assertThat(terminal.out)
-                    .contains("outcome     UNKNOWN: no commit was reported to the group")
-                    .contains("the application exited without reporting the outcome; look for its changes in: stock")
-                    .contains("the group knows of no unfinished branch");
+            assertThat(terminal.out.replaceAll("\\s+", " "))
+                    .contains("state UNKNOWN", "It may have committed in stock", "orders (a further scan is due)");
             assertThat(terminal.type(node.endpoint(), "tx", "resolve", tx, "rollback", "--reason", "it is late"))
                     .isOne();
             assertThat(terminal.err).contains("the group does not know the outcome of tx " + tx);
@@ -58,8 +56,8 @@ class DecidingDatabaseCommandsTest {
             assertThat(terminal.type(node.endpoint(), "tx", "show", tx.toString()))
                     .isZero();
             assertThat(terminal.out)
-                    .contains("outcome     UNKNOWN until its last resource answers")
-                    .contains("decided by  stock as the last resource; no answer yet from stock")
+                    .contains("state       IN_DOUBT")
+                    .containsIgnoringWhitespaces("no answer yet from stock")
                     .contains("\nqueried  ", "not reported finished:\n            orders\n");
             assertThat(terminal.type(node.endpoint(), "resource", "show", "orders", "--output", "json"))
                     .isZero();

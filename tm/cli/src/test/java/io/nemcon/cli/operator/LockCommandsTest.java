@@ -78,6 +78,10 @@ class LockCommandsTest {
         assertThat(run("lock", "release", "x", "--force", "--reason", "it hangs", "--dry-run"))
                 .isZero();
         assertThat(terminal.out).contains("x would be taken away");
+        String token = terminal.out.replaceFirst("(?s).*\ntoken +(\\d+).*", "$1");
+        assertThat(run("lock", "release", "x", "--force", "--reason", "it hangs"))
+                .isOne();
+        assertThat(terminal.err).contains("lock x is held by shop with the token " + token + ": pass that token");
 
         AtomicInteger proposals = new AtomicInteger();
         node.trick(LedgerProtocol.PROPOSE, call -> {
@@ -88,8 +92,11 @@ class LockCommandsTest {
             call.fail(WireStatus.UNKNOWN_OUTCOME, "lost", "");
             return true;
         });
-        assertThat(run("lock", "release", "x", "--force", "--reason", "it hangs"))
+        assertThat(run("lock", "release", "x", "--force", "--token", token, "--reason", "it hangs"))
                 .isZero();
+        assertThat(run("lock", "release", "x", "--force", "--token", token, "--reason", "it hangs"))
+                .isOne();
+        assertThat(terminal.err).contains("the holders have changed since you looked");
 
         assertThat(proposals).hasValue(2);
         assertThat(run("lock", "show", "x")).isZero();

@@ -124,7 +124,7 @@ class OperatorCommandsTest {
                 .matches(tx + "  FORGOTTEN  \\d+ m?s  1/1   -      orders");
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out)
-                .contains("outcome     FORGOTTEN", "which the group does not know", "1 reported as prepared:")
+                .contains("state       NEEDS_OPERATOR", "which the group does not know", "1 reported as prepared:")
                 .contains("orders  " + tx + "-", "incident    " + incident + ", open: FORGOTTEN_BRANCH of orders");
         assertThat(run("incident", "show", String.valueOf(incident))).isZero();
         assertThat(out).contains("nemcon tx resolve " + tx + " rollback --reason \"...\"");
@@ -135,13 +135,13 @@ class OperatorCommandsTest {
                 .contains("would be ABORT; nothing was changed")
                 .contains("orders: will be rolled back by agent agent at db1");
         assertThat(run("tx", "show", tx.toString())).isZero();
-        assertThat(out).contains("outcome     FORGOTTEN");
+        assertThat(out).contains("state       NEEDS_OPERATOR");
 
         assertThat(run("tx", "resolve", tx.toString(), "rollback", "--reason", WHY, "--who", "ann"))
                 .isZero();
         assertThat(out).contains("decision    ABORT, final", "orders: will be rolled back by agent agent at db1");
         assertThat(run("tx", "show", tx.toString())).isZero();
-        assertThat(out).contains("outcome     ABORTED (OPERATOR)", "resolved    ABORT by ann, 20", ": " + WHY);
+        assertThat(out).contains("state       ROLLING_BACK", "resolved    ABORT by ann, 20", ": " + WHY);
         node.finished(tx);
         assertThat(run("tx", "list")).isZero();
         assertThat(out.lines()).hasSize(1);
@@ -170,8 +170,8 @@ class OperatorCommandsTest {
         Gtrid tx = node.gtrid(node.app, 5);
         assertThat(run("tx", "show", tx.toString())).isZero();
         assertThat(out)
-                .contains("outcome     PENDING", "owner       shop, session " + node.app + ", alive")
-                .contains("known only to its application until the transaction is decided");
+                .contains("state       UNKNOWN", "owner       shop, session " + node.app + ", alive")
+                .contains("Only its application knows");
         assertThat(run("tx", "resolve", tx.toString(), "commit", "--reason", "slow"))
                 .isEqualTo(1);
         assertThat(err).contains("only that session knows the branches and can commit; you can roll it back");
@@ -179,7 +179,7 @@ class OperatorCommandsTest {
                 .isZero();
         assertThat(out).contains("none are known to the group");
         assertThat(run("tx", "show", tx.toString())).isZero();
-        assertThat(out).contains("ABORTED (OPERATOR)", "the group knows of no unfinished branch");
+        assertThat(out).contains("ROLLED_BACK", "an operator decided");
     }
 
     @Test
@@ -374,10 +374,11 @@ class OperatorCommandsTest {
                 .endsWith("],\"more\":false,\"next\":null}");
         assertThat(run("tx", "list", "--output", "json")).isZero();
         assertThat(times(out.strip()))
-                .isEqualTo("{\"transactions\":[{\"tx\":\"" + tx
+                .startsWith("{\"transactions\":[{\"tx\":\"" + tx
                         + "\",\"outcome\":\"FORGOTTEN\",\"reason\":\"NONE\",\"since\":T,"
                         + "\"owner\":{\"session\":\"s3\",\"name\":null,\"alive\":false},\"branches\":1,\"unfinished\":1,"
-                        + "\"resources\":[\"orders\"],\"place\":" + incident + "}],\"more\":false,\"next\":null}");
+                        + "\"resources\":[\"orders\"],\"place\":" + incident + ",\"state\":\"NEEDS_OPERATOR\"")
+                .endsWith("}],\"more\":false,\"next\":null,\"unscanned\":[],\"warning\":null}");
         assertThat(run("tx", "resolve", tx.toString(), "commit", "--reason", WHY, "--who", "ann", "--output", "json"))
                 .isZero();
         assertThat(times(out))

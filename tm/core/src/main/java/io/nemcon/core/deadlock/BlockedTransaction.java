@@ -20,4 +20,7 @@ public record BlockedTransaction(
 
     /** Waits in databases that the console and the API list. */
     public static final int LISTED_MAX = 1_000;
+
+    /** Holders that are listed for one wait. In a long queue, each transaction waits for all that are ahead of it. */
+    public static final int BLOCKERS_LISTED_MAX = 4;
 }

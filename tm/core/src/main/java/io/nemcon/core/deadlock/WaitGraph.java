@@ -190,7 +190,9 @@ public final class WaitGraph {
         return reported.all()
                 .flatMap(entry -> entry.part().waits().stream()
                         .flatMap(wait -> wait instanceof WaitReport.RowWait row
-                                ? row.blockers().stream().map(holder -> blocked(entry, row, holder, nowMs))
+                                ? row.blockers().stream()
+                                        .limit(BlockedTransaction.BLOCKERS_LISTED_MAX)
+                                        .map(holder -> blocked(entry, row, holder, nowMs))
                                 : Stream.empty()))
                 .limit(BlockedTransaction.LISTED_MAX)
                 .toList();

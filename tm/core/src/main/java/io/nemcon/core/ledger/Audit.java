@@ -1,5 +1,7 @@
 package io.nemcon.core.ledger;
 
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Command;
 import io.nemcon.core.protocol.CommandCodec;
 import java.util.ArrayDeque;
@@ -23,8 +25,24 @@ final class Audit {
      * @param lastMs when it was said for the last time
      * @param refusal the words of the refusal; empty if it was carried out. Not part of the state that is hashed, for
      *     releases may refuse in other words
+     * @param affected the holders from whom a lock was taken; otherwise empty. Not hashed either
      */
-    record Said(long row, long atMs, long lastMs, int times, Command.FromOperator command, String refusal) {
+    record Said(
+            long row,
+            long atMs,
+            long lastMs,
+            int times,
+            Command.FromOperator command,
+            String refusal,
+            String affected) {
+
+        Said(long row, long atMs, long lastMs, int times, Command.FromOperator command, String refusal) {
+            this(row, atMs, lastMs, times, command, refusal, "");
+        }
+
+        Said affecting(String holders) {
+            return new Said(row, atMs, lastMs, times, command, refusal, holders);
+        }
 
         private boolean isSame(Said later) {
             return command.equals(later.command)
@@ -34,7 +52,7 @@ final class Audit {
         }
 
         private Said again(long nowMs) {
-            return new Said(row, atMs, nowMs, times + 1, command, refusal);
+            return new Said(row, atMs, nowMs, times + 1, command, refusal, affected);
         }
     }
 
@@ -77,6 +95,20 @@ final class Audit {
 
     Iterator<Said> newestFirst() {
         return rows.descendingIterator();
+    }
+
+    boolean namesAnybody() {
+        return rows.stream().anyMatch(said -> !said.affected().isEmpty());
+    }
+
+    void writeAffected(ByteWriter out) {
+        rows.forEach(said -> out.writeString(said.affected()));
+    }
+
+    void readAffected(ByteReader in) {
+        for (int left = rows.size(); left > 0; left--) {
+            rows.addLast(rows.removeFirst().affecting(in.readString()));
+        }
     }
 
     void hashInto(StateHash hash) {

@@ -32,7 +32,7 @@ final class AuditQueries {
             boolean wanted = (query.after() == 0 || said.row() < query.after())
                     && said.lastMs() >= query.sinceMs()
                     && said.command().who().toLowerCase(Locale.ROOT).contains(who);
-            Words words = wanted ? describe(said.command().body()) : null;
+            Words words = wanted ? describe(said) : null;
             if (words != null && words.what().startsWith(query.what())) {
                 if (rows.size() == query.limit()) {
                     return new Answer.Audit(true, rows, true);
@@ -58,8 +58,8 @@ final class AuditQueries {
                 accepted ? words.outcome() : "refused: " + said.refusal());
     }
 
-    private Words describe(OperatorCommand command) {
-        return switch (command) {
+    private Words describe(Audit.Said said) {
+        return switch (said.command().body()) {
             case OperatorCommand.Resolve resolve -> resolve(resolve);
             case OperatorCommand.CloseIncident close -> closeIncident(close);
             case OperatorCommand.DeclareRestore declare -> declareRestore(declare);
@@ -71,7 +71,14 @@ final class AuditQueries {
                         true,
                         choice.workGoesOn() ? "work goes on after a loss" : "a loss suspends the database");
             case OperatorCommand.ReleaseLock release ->
-                new Words("lock release", release.lock().value(), true, "taken from its holders");
+                new Words(
+                        "lock release",
+                        release.lock().value(),
+                        true,
+                        "taken from "
+                                + (said.affected().isEmpty()
+                                        ? "its holders with fencing tokens up to " + release.token()
+                                        : said.affected()));
             case OperatorCommand.RemoveResource remove ->
                 new Words(
                         "resource remove",

@@ -118,10 +118,12 @@ final class CommandRunner {
     }
 
     private Result fromOperator(Command.FromOperator command) {
-        Result result = new OperatorRunner(ledger, command).run();
+        OperatorRunner runner = new OperatorRunner(ledger, command);
+        Result result = runner.run();
         if (ledger.version >= LedgerVersions.WITH_AUDIT) {
             String refusal = result instanceof Result.Refused refused ? refused.why() : "";
-            ledger.audit.add(new Audit.Said(ledger.newId(), ledger.timeMs, ledger.timeMs, 1, command, refusal));
+            ledger.audit.add(new Audit.Said(
+                    ledger.newId(), ledger.timeMs, ledger.timeMs, 1, command, refusal, runner.affected()));
         }
         return result;
     }

@@ -9,6 +9,7 @@ import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.protocol.LedgerVersions;
+import io.nemcon.core.protocol.LockAnswer.LockInfo;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
@@ -19,12 +20,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Carries out operators' commands that {@link OperatorRules} has accepted. */
 final class OperatorRunner {
 
     private final Ledger ledger;
     private final Command.FromOperator command;
+
+    private String affected = "";
 
     OperatorRunner(Ledger ledger, Command.FromOperator command) {
         this.ledger = ledger;
@@ -47,6 +51,11 @@ final class OperatorRunner {
             case OperatorCommand.RemoveInstance remove -> removeInstance(remove);
             case OperatorCommand.Note _ -> new Result.Done(); // keeps nothing: the audit has every command
         };
+    }
+
+    /** See {@link Audit.Said#affected}. Call it after {@link #run}. */
+    String affected() {
+        return ledger.version >= LedgerVersions.WITH_FORMER_HOLDERS ? affected : "";
     }
 
     private Result resolve(OperatorCommand.Resolve resolve) {
@@ -152,6 +161,10 @@ final class OperatorRunner {
         List<LedgerClaim> holders = lock.holders().stream()
                 .filter(holder -> holder.token <= release.token())
                 .toList();
+        affected = holders.stream()
+                .limit(LockInfo.CLAIMS_SHOWN_MAX)
+                .map(holder -> ledger.nameOf(holder.session) + " (" + holder.session + ")")
+                .collect(Collectors.joining(", "));
         List<LedgerClaim> dropped = new ArrayList<>();
         for (LedgerClaim holder : holders) {
             if (holder.joined != null) {

@@ -169,6 +169,22 @@ enum SnapshotSection {
         void read(ByteReader in, Ledger ledger) {
             ledger.resources.all().forEach(resource -> resource.workGoesOnAfterLoss = in.readBoolean());
         }
+    },
+    FORMER_HOLDERS {
+        @Override
+        boolean isNeeded(Ledger ledger) {
+            return ledger.audit.namesAnybody();
+        }
+
+        @Override
+        void write(ByteWriter out, Ledger ledger) {
+            ledger.audit.writeAffected(out);
+        }
+
+        @Override
+        void read(ByteReader in, Ledger ledger) {
+            ledger.audit.readAffected(in);
+        }
     };
 
     abstract boolean isNeeded(Ledger ledger);

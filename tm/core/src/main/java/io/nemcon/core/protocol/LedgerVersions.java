@@ -155,6 +155,9 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     /** Since this version a witness may have a log position, which only {@link Query.RestoreQuery.Marker} shows. */
     public static final int WITH_MARKER_POSITIONS = 15;
 
+    /** Since this version the audit names those from whom an operator has taken a lock. */
+    public static final int WITH_FORMER_HOLDERS = 15;
+
     /**
      * The version of the oldest release that this one works with. A node that knows less is refused, so a group can
      * use this version without having heard from every member. Clients and agents need it.

@@ -1,6 +1,7 @@
 package io.nemcon.daemon.api;
 
 import io.nemcon.admin.InstanceRemoval;
+import io.nemcon.admin.Loss;
 import io.nemcon.admin.RestoreDeclaration;
 import io.nemcon.admin.Resumption;
 import io.nemcon.admin.group.ActionJson;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handlers of the requests by which operators change something. A refusal is an error; a dry run that would be refused
@@ -95,10 +97,15 @@ final class ApiActions {
     static HttpAnswer resume(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
         RestoreScope scope = oneOf(SCOPES, ask, "scope");
+        List<Loss> losses = Resumption.lossesOf(client, List.of(ask.nameAsNumber()));
+        if (ask.has("seen") && losses.getFirst().hasOtherIncidentsThan(ask.list("seen"))) {
+            String refusal = "further lost or held branches have been found since you looked";
+            return answer(ask, refusal, new Resumption(ask.isDryRun(), refusal, List.of()).json());
+        }
         Resumption resumption = Resumption.run(
                 client,
                 ask.operator(),
-                Resumption.lossesOf(client, List.of(ask.nameAsNumber())),
+                losses,
                 scope,
                 TxId.decisions(client, ask.list("commit"), ask.list("rollback")),
                 ask.isDryRun());
@@ -107,7 +114,8 @@ final class ApiActions {
 
     static HttpAnswer release(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
-        ReleaseAction release = ReleaseAction.run(client, ask.operator(), new LockName(ask.name()), ask.isDryRun());
+        ReleaseAction release = ReleaseAction.run(
+                client, ask.operator(), new LockName(ask.name()), ask.number("token"), ask.isDryRun());
         if (release.before() == null) {
             throw AskFailedException.missing(release.refusal());
         }
@@ -117,14 +125,19 @@ final class ApiActions {
     static HttpAnswer remove(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
         RemoveAction remove = RemoveAction.run(
-                client, ask.operator(), new ResourceName(ask.name()), ask.flag("settled"), ask.isDryRun());
+                client,
+                ask.operator(),
+                new ResourceName(ask.name()),
+                ask.flag("settled"),
+                ask.has("left") ? Long.valueOf(ask.number("left")) : null,
+                ask.isDryRun());
         return answer(ask, remove.refusal(), remove.json());
     }
 
     static HttpAnswer removeInstance(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
         InstanceKey key = new InstanceKey(new ServiceName(ask.name()), ask.text("id"));
-        InstanceRemoval removal = InstanceRemoval.run(client, ask.operator(), key, ask.isDryRun());
+        InstanceRemoval removal = InstanceRemoval.run(client, ask.operator(), key, ask.moment("since"), ask.isDryRun());
         return answer(ask, removal.refusal(), removal.json());
     }
 
@@ -145,11 +158,10 @@ final class ApiActions {
 
     static HttpAnswer transfer(ApiAsk ask, GroupClient client)
             throws AskFailedException, IOException, InterruptedException {
-        String to = ask.text("node");
         Operator operator = ask.operator();
         return rehearsed(ask, why -> new ActionJson.LeaderChanged(true, false, why, null), () -> {
-            LeaderAction transfer =
-                    LeaderAction.run(client, operator, to.isEmpty() ? null : WireEndpoint.parse(to), ask.isDryRun());
+            LeaderAction transfer = LeaderAction.run(
+                    client, operator, endpointIn(ask, "from"), endpointIn(ask, "node"), ask.isDryRun());
             if (transfer.missed() != null) {
                 throw new AskFailedException(
                         ExitCodes.FAILED,
@@ -157,6 +169,10 @@ final class ApiActions {
             }
             return ApiOperations.json(transfer.json());
         });
+    }
+
+    private static @Nullable WireEndpoint endpointIn(ApiAsk ask, String field) {
+        return ask.text(field).isEmpty() ? null : WireEndpoint.parse(ask.text(field));
     }
 
     /** Makes a change that the leader refuses by an error. In a dry run that is the answer. */

@@ -22,6 +22,9 @@ final class ApiAsk {
 
     private static final int LIMIT = 100;
 
+    /** Stands in a path for the field {@code name}, because clients remove the names "." and ".." from a URL. */
+    private static final String ELSEWHERE = "-";
+
     /** Stands for name and reason in a dry run, which nothing is noted of. */
     private static final String REHEARSAL = "dry run";
 
@@ -36,10 +39,12 @@ final class ApiAsk {
 
     /** @throws IllegalArgumentException if it has a field that the operation does not take */
     ApiAsk(ApiOperation operation, String path, HttpAsk ask) throws IOException {
-        this.name = operation.nameIn(path);
         this.person = ask.person();
         this.treeAccess = ask.mayOperate() ? TreeAccess.OPERATOR : TreeAccess.READER;
-        this.fields = operation.method().equals("GET") ? ask.query() : read(ask.body());
+        this.fields = operation.method().equals("GET") ? new HashMap<>(ask.query()) : read(ask.body());
+        String inPath = operation.nameIn(path);
+        String inField = operation.path().contains("{") && inPath.equals(ELSEWHERE) ? fields.remove("name") : null;
+        this.name = inField == null ? inPath : inField;
         for (String field : fields.keySet()) {
             if (!operation.fields().contains(field)) {
                 throw new IllegalArgumentException("'" + field + "' is not a known parameter: "
@@ -50,7 +55,7 @@ final class ApiAsk {
         }
     }
 
-    /** Reads an object of texts and flags. Null counts as missing. */
+    /** Reads an object of texts, whole numbers and flags. Null counts as missing. */
     private static Map<String, String> read(byte[] body) throws IOException {
         Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(body)) {
@@ -60,10 +65,10 @@ final class ApiAsk {
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String field = json.currentName();
                 JsonToken value = json.nextToken();
-                if (value == JsonToken.VALUE_STRING || value.isBoolean()) {
+                if (value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NUMBER_INT || value.isBoolean()) {
                     fields.put(field, json.getText());
                 } else if (value != JsonToken.VALUE_NULL) {
-                    throw new IllegalArgumentException("'" + field + "' must be a string or a boolean");
+                    throw new IllegalArgumentException("'" + field + "' must be a string, a whole number or a boolean");
                 }
             }
             if (json.nextToken() != null) {
@@ -79,6 +84,10 @@ final class ApiAsk {
     /** Returns the name in the path. */
     String name() {
         return name;
+    }
+
+    boolean has(String field) {
+        return fields.containsKey(field);
     }
 
     /** Returns a text; empty if it is missing. */

@@ -8,13 +8,15 @@ import io.nemcon.admin.HealthReport;
 import io.nemcon.admin.IncidentView;
 import io.nemcon.admin.WaitJson;
 import io.nemcon.admin.group.ActionJson;
+import io.nemcon.admin.group.AskFailedException;
+import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.InstanceFilter;
 import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.LockJson;
 import io.nemcon.admin.group.Lookups;
 import io.nemcon.admin.group.Page;
 import io.nemcon.admin.group.TransactionView;
-import io.nemcon.admin.group.TxId;
 import io.nemcon.admin.tree.TreeView;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
@@ -58,10 +60,7 @@ final class ApiOperations {
                         "resource",
                         "after",
                         "limit"),
-                get(
-                        "/transactions/{tx}",
-                        (ask, client) -> json(TransactionView.ask(client, TxId.find(client, ask.name()))
-                                .json())),
+                get("/transactions/{tx}", ApiOperations::transaction),
                 get(
                         "/incidents",
                         (ask, client) ->
@@ -105,11 +104,19 @@ final class ApiOperations {
                         "limit"),
                 get(
                         "/services/{service}",
-                        (ask, client) -> json(
-                                Listings.instances(client, new ServiceName(ask.name()), ask.text("after"), ask.limit())
-                                        .json()),
+                        (ask, client) -> json(Listings.instances(
+                                        client,
+                                        new ServiceName(ask.name()),
+                                        new InstanceFilter(ask.text("search"), ask.text("health"), ask.text("zone")),
+                                        ask.text("after"),
+                                        ask.limit())
+                                .json()),
+                        "search",
+                        "health",
+                        "zone",
                         "after",
                         "limit"),
+                get("/zones/{service}", (ask, client) -> json(Listings.zones(client, new ServiceName(ask.name())))),
                 get(
                         "/resources",
                         (ask, client) -> page(Listings.resources(client, ask.text("after"), ask.limit())),
@@ -163,11 +170,17 @@ final class ApiOperations {
                 post("/incidents/{incident}/resume", ApiActions::resume, ActionJson.ResumeRequest.class),
                 post("/incidents/{incident}/restored", ApiActions::declareRestore, ActionJson.RestoreRequest.class),
                 post("/incidents/{incident}/close", ApiActions::close, ActionJson.Request.class),
-                post("/locks/{lock}/release", ApiActions::release, ActionJson.Request.class),
+                post("/locks/{lock}/release", ApiActions::release, ActionJson.ReleaseRequest.class),
                 post("/resources/{resource}/remove", ApiActions::remove, ActionJson.RemoveRequest.class),
                 post("/services/{service}/remove", ApiActions::removeInstance, ActionJson.InstanceRequest.class),
                 post("/members", ApiActions::changeMembers, ActionJson.MemberRequest.class),
                 post("/leader", ApiActions::transfer, ActionJson.TransferRequest.class));
+    }
+
+    private static HttpAnswer transaction(ApiAsk ask, GroupClient client)
+            throws AskFailedException, IOException, InterruptedException {
+        TransactionView view = TransactionView.ask(client, ask.name());
+        return json(view.json(view.acceptedDecisions(client)));
     }
 
     private static Query.Search search(ApiAsk ask) {

@@ -218,12 +218,56 @@ class ApiRouteTest {
     }
 
     @Test
+    void aDatabaseIsNotRemovedIfMoreIsLeftThereThanTheOperatorHasSeen() throws Exception {
+        node.committed(1);
+        node.endAgent();
+
+        caller.post("/resources/orders/remove", "{'settled':true,'left':0," + WHY + "}");
+        assertThat(caller.status).isEqualTo(409);
+        caller.post("/resources/orders/remove", "{'settled':true,'left':1," + WHY + "}");
+        assertThat(caller.status).isEqualTo(200);
+    }
+
+    @Test
+    void aCommittedTransactionNamesADatabaseThatHasLostCommitsSince() throws Exception {
+        Gtrid tx = node.committed(1);
+        node.finished(tx);
+        assertThat((String) ApiJson.at(caller.get("/transactions/" + tx), "summary"))
+                .doesNotContain("lost");
+
+        long loss = node.report(IncidentKind.RESOURCE_SET_BACK, "", "older");
+
+        assertThat((String) ApiJson.at(caller.get("/transactions/" + tx), "summary"))
+                .contains("have lost commits: orders (incident " + loss + ")");
+    }
+
+    @Test
+    void instancesAreCountedByZoneAndSearched() throws Exception {
+        node.register("cart", "10.0.0.1:80", Health.UP);
+        node.register("cart", "10.0.0.2:80", Health.DOWN);
+
+        assertThat(ApiJson.<List<Map<String, Object>>>at(caller.get("/zones/cart"), "zones")
+                        .getFirst())
+                .containsEntry("instances", 2L)
+                .containsEntry("up", 1L);
+        for (String filter : List.of("health=down", "search=0.2:")) {
+            assertThat((List<?>) ApiJson.at(caller.get("/services/cart?" + filter), "instances"))
+                    .extracting(row -> (String) ApiJson.at(row, "address"))
+                    .containsExactly("10.0.0.2:80");
+        }
+    }
+
+    @Test
     void oneRequestResumesADatabase() throws Exception {
         node.committed(1);
         String incident = "/incidents/" + node.report(IncidentKind.RESOURCE_SET_BACK, "", "older");
         assertThat((String) ApiJson.at(caller.get(incident), "loss", "summary")).contains("Nothing in orders shows");
 
-        caller.post(incident + "/resume", "{'scope':'only-this-database'," + WHY + "}");
+        long lost = node.report(IncidentKind.LOST_BRANCH, node.committed(2) + "-cea6b13840ee1f1d00000000", "gone");
+
+        caller.post(incident + "/resume", "{'scope':'only-this-database','seen':''," + WHY + "}");
+        assertThat(caller.status).as("a branch that the operator has not seen").isEqualTo(409);
+        caller.post(incident + "/resume", "{'scope':'only-this-database','seen':'" + lost + "'," + WHY + "}");
 
         assertThat(caller.status).isEqualTo(200);
         assertThat((Object) ApiJson.at(caller.get(incident), "closing")).isNotNull();
@@ -263,6 +307,9 @@ class ApiRouteTest {
         assertThat((Long) ApiJson.at(caller.get("/locks/a/release"), "waiterCount"))
                 .isOne();
         caller.post("/locks/a/release/release", "{" + WHY + "}");
+        assertThat(caller.status).as("without a token").isEqualTo(409);
+        String token = ApiJson.at(caller.get("/locks/a/release"), "releaseToken");
+        caller.post("/locks/a/release/release", "{'token':" + token + "," + WHY + "}");
         assertThat((Long) ApiJson.at(caller.get("/locks/a/release"), "waiterCount"))
                 .isZero();
         caller.post("/locks/b/release", "{" + WHY + "}");
@@ -322,7 +369,7 @@ class ApiRouteTest {
                 .contains("must be between 1 and 1000");
         assertThat((String) ApiJson.at(caller.get("/transactions/17"), "error")).contains("not a transaction id");
         assertThat(caller.status).isEqualTo(400);
-        for (String body : List.of("", "[]", "{", "{'why':1}", "{'why':{}}", "{'why':'a','why':'b'}", "{} {}")) {
+        for (String body : List.of("", "[]", "{", "{'why':1.5}", "{'why':{}}", "{'why':'a','why':'b'}", "{} {}")) {
             caller.post("/leader", body);
             assertThat(caller.status).as(body).isEqualTo(400);
         }
@@ -400,7 +447,8 @@ class ApiRouteTest {
             do {
                 waiting.get("/locks");
             } while (waiting.status != 200);
-            Object answer = waiting.post("/locks/x/release", "{" + WHY + "}");
+            String token = ApiJson.at(caller.get("/locks/x"), "releaseToken");
+            Object answer = waiting.post("/locks/x/release", "{'token':'" + token + "'," + WHY + "}");
             assertThat(waiting.status).isEqualTo(504);
             assertThat((String) ApiJson.at(answer, "error")).contains("may or may not have been made");
             assertThat((Long) ApiJson.at(answer, "exitCode")).isEqualTo(4);

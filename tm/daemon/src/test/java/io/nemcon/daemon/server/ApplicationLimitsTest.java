@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.InstanceFilter;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.TransactionView;
 import io.nemcon.core.calls.CallCodec;
@@ -382,8 +383,9 @@ class ApplicationLimitsTest {
         WireSecurity security = new WireSecurity(null, null, null, false, SharedNode.secretOf("shop"), null, null);
 
         try (GroupClient client = new GroupClient(List.of(node.config().address()), security, SharedNode.TIMEOUT)) {
-            assertThat(TransactionView.ask(client, shop.tx(1)).events()).isEmpty();
-            assertThat(Listings.instances(client, new ServiceName("shop"), "", 10)
+            assertThat(TransactionView.ask(client, shop.tx(1).toString()).events())
+                    .isEmpty();
+            assertThat(Listings.instances(client, new ServiceName("shop"), InstanceFilter.ALL, "", 10)
                             .details())
                     .isEmpty();
             assertThatThrownBy(client::rowWaits).hasMessageContaining(DENIED);

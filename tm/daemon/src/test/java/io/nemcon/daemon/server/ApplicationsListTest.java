@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,9 +104,9 @@ class ApplicationsListTest {
             risks.notChecked(RiskKind.UNFORCED_COMMITS, "orders", "no privilege");
             risks.report(RiskKind.OWN_TRANSACTION_MANAGERS, "", "there are two");
 
-            ApplicationRisk unchecked = new ApplicationRisk("unforced-commits", "orders", "not-checked");
-            ApplicationRisk accepted = new ApplicationRisk("undeclared-service", "mail", "accepted");
-            awaitRisks("mailer", new ApplicationRisk("own-transaction-managers", null, "refused"), unchecked, accepted);
+            ApplicationRisk unchecked = risk("unforced-commits", "orders", "not-checked");
+            ApplicationRisk accepted = risk("undeclared-service", "mail", "accepted");
+            awaitRisks("mailer", risk("own-transaction-managers", null, "refused"), unchecked, accepted);
             risks.withdraw(RiskKind.OWN_TRANSACTION_MANAGERS, "");
             awaitRisks("mailer", unchecked, accepted);
         }
@@ -126,7 +127,7 @@ class ApplicationsListTest {
                                 assertThat(row.risksOmitted()).isEqualTo(30);
                                 assertThat(row.risks())
                                         .hasSize(20)
-                                        .startsWith(new ApplicationRisk("unforced-commits", "orders", "refused"));
+                                        .startsWith(risk("unforced-commits", "orders", "refused"));
                             }));
         }
     }
@@ -156,5 +157,10 @@ class ApplicationsListTest {
     private static String heartbeat(String credential, SessionId session) throws InterruptedException {
         return node.failureOf(
                 credential, LedgerProtocol.SERVICE, LedgerProtocol.HEARTBEAT, LedgerProtocol.encodeSession(session));
+    }
+
+    private static ApplicationRisk risk(String id, @Nullable String subject, String status) {
+        RiskKind kind = RiskKind.withId(id).orElseThrow();
+        return new ApplicationRisk(id, subject, status, kind.consequence(), kind.remedy());
     }
 }

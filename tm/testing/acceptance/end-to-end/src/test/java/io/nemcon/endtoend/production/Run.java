@@ -49,7 +49,9 @@ final class Run implements AutoCloseable {
     private static final Duration LONG_TTL = Duration.ofSeconds(30);
     private static final Pattern INCIDENT =
             Pattern.compile("\"incident\":(\\d+),\"kind\":\"(\\w+)\",\"resource\":\"([^\"]+)\"");
-    private static final Pattern OUTCOME = Pattern.compile("(?m)^outcome +(.*)$");
+    private static final Pattern OUTCOME = Pattern.compile("\"outcome\":\"(\\w+)");
+    private static final Pattern REASON = Pattern.compile("\"reason\":\"(\\w+)");
+    private static final Pattern OWNER_IS_ALIVE = Pattern.compile("\"alive\":(\\w+)");
 
     /** Provides the servers, which scenarios use one after the other. */
     interface Servers {
@@ -262,8 +264,21 @@ final class Run implements AutoCloseable {
                 .map(one -> one.group(2) + " " + one.group(3))
                 .sorted()
                 .toList());
-        String shown = new NemconShell("--nodes", node).expect(0, "tx", "show", app.gtrid());
-        return new Observation(data(), incidents, find(OUTCOME, shown), app.told());
+        String shown = NemconShell.json(node).expect(0, "tx", "show", app.gtrid());
+        return new Observation(data(), incidents, outcomeIn(shown), app.told());
+    }
+
+    /** Returns the ledger's outcome, which is not final while a database may have decided. */
+    private static String outcomeIn(String json) {
+        String outcome = find(OUTCOME, json);
+        if (outcome.equals("PENDING") && !json.contains("\"deciders\":[]")) {
+            if (!json.contains("\"silent\":[]")) {
+                return Comparison.UNANSWERED;
+            }
+            return Boolean.parseBoolean(find(OWNER_IS_ALIVE, json)) ? "PENDING, or rolled back" : Comparison.UNREPORTED;
+        }
+        String reason = find(REASON, json);
+        return reason.equals("NONE") ? outcome : outcome + " (" + reason + ")";
     }
 
     /**
