@@ -12,7 +12,10 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 const QUIET = ["--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"];
 
 const browser = await chromium.launch({ executablePath: process.argv[2], args: QUIET });
-const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: "en-GB", reducedMotion: "reduce" });
+const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 }, locale: "en-GB", reducedMotion: "reduce",
+    ignoreHTTPSErrors: true, // the nodes of a test have their own CA
+});
 context.setDefaultTimeout(PATIENCE_MS);
 const page = await context.newPage();
 
@@ -57,6 +60,37 @@ const does = {
             await page.route(asked, (route) => route.fulfill({ contentType: "application/json", body }));
         }
     },
+    /** Cuts the requests to a path of the API, or only their answers; with neither, they pass again. */
+    cut: async ({ path, what }) => {
+        const asked = `**/api/v1/${path}`;
+        await page.unroute(asked);
+        if (what) {
+            await page.route(asked, async (route) => {
+                await (what === "answers" && route.fetch());
+                await route.abort();
+            });
+        }
+    },
+    /** Asks the API with the page's login, and returns the values of a field in the answer, wherever they are. */
+    ask: async ({ method, path, field: name }) => {
+        const answer = await page.request.fetch(new URL(`api/v1/${path}`, page.url()).href, { method });
+        const values = [];
+        JSON.parse(await answer.text(), (key, value) => (key === name && values.push(String(value)), value));
+        return values;
+    },
+    back: async () => void await page.goBack(),
+    reload: async () => void await page.reload(),
+    title: async () => page.title(),
+    /** Returns the distance of an element from the top of the window. */
+    top: async ({ selector }) => Math.round((await page.locator(selector).first().boundingBox()).y),
+    /** Returns whether the element that has the focus can be seen, and nothing covers it. */
+    focusIsVisible: async () => page.evaluate(() => {
+        const { left, top, height } = document.activeElement.getBoundingClientRect();
+        return document.activeElement !== document.body && document.activeElement.contains(document.elementFromPoint(left + 2, top + height / 2));
+    }),
+    /** Returns the texts that are shown in full: neither hidden, nor cut off at the edge of their element. */
+    wholeTexts: async ({ selector }) => page.locator(selector).evaluateAll((all) =>
+        all.filter((one) => one.checkVisibility() && one.scrollWidth <= one.clientWidth).map((one) => one.textContent)),
     see: async ({ text }) => void await page.locator("body", { hasText: text }).waitFor(),
     miss: async ({ text }) => void await page.getByText(text).first().waitFor({ state: "hidden" }),
     click: async ({ role, name }) => void await page.getByRole(role, { name, exact: false }).first().click(),

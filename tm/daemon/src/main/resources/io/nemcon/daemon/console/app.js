@@ -1,7 +1,6 @@
 /** The console: one page at a time, chosen by the address, kept up to date while the group works. */
 import { h, patch, visible } from "./dom.js";
-import { get, post, remove } from "./api.js";
-import { clock, now as time, tick } from "./time.js";
+import { clock, tick } from "./time.js";
 import { Watch } from "./watch.js";
 import { Page } from "./page.js";
 import { decide } from "./dialog.js";
@@ -9,7 +8,7 @@ import { button, icon, link, named, to } from "./parts.js";
 import { leaderOf, levelOf } from "./problems.js";
 import { count } from "./words.js";
 import { keys, shortcuts } from "./keys.js";
-import { login } from "./login.js";
+import { enter, logout } from "./login.js";
 import { now } from "./pages/now.js";
 import { applications } from "./pages/applications.js";
 import { cluster } from "./pages/cluster.js";
@@ -44,9 +43,12 @@ const said = document.getElementById("said");
 let session = { person: null, loginNeeded: false };
 let page = null;
 let notice = null;
-let signingIn = false;
+let leaving = false;
 
-const watch = new Watch(draw, signIn, (topics) => page?.changed(topics));
+/** Where the window and the keyboard were on each page that has been left, by its address. */
+const positions = new Map();
+
+const watch = new Watch(draw, (topics) => page?.changed(topics));
 
 /** Reads the address: #/transactions/ID?state=PENDING. */
 function route() {
@@ -54,7 +56,7 @@ function route() {
     const [name, ...rest] = path.split("/");
     const known = Object.hasOwn(PAGES, name) ? name : "now";
     const id = rest.length > 0 && PAGES[known][1] ? decoded(rest.join("/")) : null;
-    return { name: known, id, query: Object.fromEntries(new URLSearchParams(query)), change };
+    return { hash: location.hash, name: known, id, query: Object.fromEntries(new URLSearchParams(query)), change };
 }
 
 /** Somebody may have typed the address. */
@@ -70,20 +72,24 @@ function decoded(name) {
 function change(filters) {
     const { name, id, query } = page.route;
     const path = id === null ? name : `${name}/${encodeURIComponent(id)}`;
-    history.replaceState(null, "", to.page(path, { ...query, ...filters }));
+    history.replaceState(history.state, "", to.page(path, { ...query, after: "", ...filters }));
     page.turnTo(route());
 }
 
 function show() {
     const next = route();
-    if (page && page.route.name === next.name && page.route.id === next.id) {
-        page.turnTo(next);
-        return;
+    const isBack = history.state?.visited;
+    const before = page?.route;
+    if (before) {
+        positions.set(before.hash, page.position());
     }
+    history.replaceState({ visited: true, from: isBack ? history.state.from : before?.hash }, "");
+    const position = isBack ? positions.get(next.hash) : null;
+    document.querySelector("dialog")?.close(); // it belongs to the page that is left
     page?.close();
     notice = null;
     const chosen = PAGES[next.name][next.id === null ? 0 : 1];
-    page = new Page(typeof chosen === "function" ? chosen(next.id) : chosen, next, watch, draw, signIn);
+    page = new Page(typeof chosen === "function" ? chosen(next.id) : chosen, next, watch, draw, position);
     scrollTo(0, 0);
     draw();
     root.querySelector("h1")?.focus({ preventScroll: true });
@@ -102,7 +108,7 @@ function act(what) {
 }
 
 function draw() {
-    if (!page || signingIn) {
+    if (!page || leaving) {
         return;
     }
     const title = page.title();
@@ -119,7 +125,7 @@ function draw() {
                 button("Keys", shortcuts, "quiet keyboard", { title: "Shortcuts: ?" }),
                 button(["Theme", h("span", { class: "wide-only" }, `: ${theme()}`)], nextTheme, "quiet"),
                 user() && h("span", { class: "user", title: user() }, named(user()), session.role && h("small", {}, ` (${session.role})`)),
-                session.person && button("Log out", logout, "quiet"))),
+                session.person && button("Log out", leave, "quiet"))),
         h("nav", { "aria-label": "Pages" }, Object.entries(PAGES).map(([name, [{ title: text }]]) =>
             h("a", { href: `#/${name}`, "aria-current": name === page.route.name ? "page" : null }, text))),
         h("main", { id: "content" }, trouble(), notice && h("p", { class: "notice", role: "status" }, icon("ok"), h("span", {}, notice),
@@ -184,34 +190,17 @@ function nextTheme() {
     draw();
 }
 
-/** Somebody's session has ended. Several answers may say so at once. */
-async function signIn() {
-    if (signingIn) {
-        return;
-    }
-    signingIn = true;
-    session = await login(root);
-    signingIn = false;
-    watch.look();
-    page?.changed([]);
-    draw();
-}
-
-async function logout() {
-    await remove("session");
-    location.reload();
+function leave() {
+    leaving = true;
+    page.close();
+    said.textContent = "";
+    logout(root);
 }
 
 async function start() {
     applyTheme();
-    try {
-        session = await get("session");
-    } catch {
-        // the page says below that the node does not answer
-    }
-    if (session.loginNeeded && !session.person) {
-        session = await login(root);
-    }
+    history.scrollRestoration = "manual"; // a list is not there yet when the browser would scroll
+    session = await enter(root);
     watch.start();
     addEventListener("hashchange", show);
     addEventListener("scroll", () => page.scrolled(), { passive: true });

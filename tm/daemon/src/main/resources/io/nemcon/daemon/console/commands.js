@@ -30,9 +30,9 @@ export const commands = {
     resume: (incident, { scope, commit, rollback }) => [`nemcon incident resume ${incident}`, scope && `--${scope}`,
         commit && `--commit ${commit}`, rollback && `--rollback ${rollback}`, REASON].filter(Boolean).join(" "),
     close: (incident) => `nemcon incident close ${incident} ${REASON}`,
-    release: (lock) => about("nemcon lock release", lock, `--force ${REASON}`),
-    remove: (resource, settled) => about("nemcon resource remove", resource, settled ? `--settled ${REASON}` : REASON),
-    removeInstance: (service, id) => about("nemcon service remove", [service, id], REASON),
-    transfer: (node) => `nemcon transfer-leader${node ? ` --to ${quoted(node)}` : ""} ${REASON}`,
+    release: (lock, token) => about("nemcon lock release", lock, `--force --token ${token} ${REASON}`),
+    remove: (resource, settled, left) => about("nemcon resource remove", resource, settled ? `--settled --left ${left} ${REASON}` : REASON),
+    removeInstance: (service, id, since) => about("nemcon service remove", [service, id], `--since ${since} ${REASON}`),
+    transfer: (from, node) => `nemcon transfer-leader --from ${quoted(from)}${node ? ` --to ${quoted(node)}` : ""} ${REASON}`,
     member: (verb, node) => about(`nemcon member ${verb}`, node, REASON),
 };

@@ -4,6 +4,7 @@ import { post } from "./api.js";
 import { button, command, icon } from "./parts.js";
 
 const REASON_MAX = 500;
+const ANSWER_LOST = 504;
 const WHO_MAX = 100;
 const WHO = "nemcon.who";
 
@@ -28,7 +29,7 @@ export function open(title, view) {
  * @property {string} verb of the button that does it
  * @property {*} effect what it brings about
  * @property {string} path of the API
- * @property {object|(answers) => object} body of the request, without reason and person
+ * @property {object|(answers) => object} body of the request, without reason and person. It names the state that was shown
  * @property {(answers) => {name: string, label: string, options: string[][]}[]} [questions] that have to be answered first
  * @property {(answer) => string} [foresee] says more of the group's answer to a dry run
  * @property {(option: boolean, answers) => string} command that does the same in a terminal
@@ -114,8 +115,8 @@ export function decide(change, person, done) {
             close();
             done(change.done);
         } catch (problem) {
-            failed = problem.lost
-                ? `${problem.message}. The change may have been made anyway. It is safe to try again.`
+            failed = problem.lost || problem.status === ANSWER_LOST
+                ? `${problem.message}. The change may have been made anyway. If you try again, it is not made twice.`
                 : problem.message;
             busy = false;
             draw();

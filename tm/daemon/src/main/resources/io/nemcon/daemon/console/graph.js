@@ -3,7 +3,7 @@
  * wait for each other, the tree ends with the one that it began with.
  */
 import { h } from "./dom.js";
-import { sinceMs } from "./time.js";
+import { since } from "./time.js";
 import { icon, link, named, to } from "./parts.js";
 import { count } from "./words.js";
 
@@ -27,7 +27,7 @@ export function graph(locks, rowWaits) {
         }
     }
     return [
-        h("div", { class: "graph" }, trees),
+        h("div", { class: "graph", tabindex: "0", role: "region", "aria-label": "Graph of the waits" }, trees),
         left > 0 && h("p", { class: "none" }, `${count(left, "more is", "more are")} not drawn.`),
     ];
 }
@@ -54,19 +54,20 @@ function connected(locks, rowWaits) {
                 left++;
                 continue;
             }
-            for (const holder of holders) {
+            // A process that waits on many threads is drawn once, with its longest wait.
+            for (const holder of holders.filter((one) => !one.waiters.some((wait) => wait.waiter === waiter && wait.lock === lock.lock))) {
                 waiter.waitsFor.push(holder);
-                holder.waiters.push({ waiter, lock: lock.lock, ageMs: claimant.ageMs });
+                holder.waiters.push({ waiter, lock: lock.lock, since: claimant.since });
             }
         }
     }
-    for (const { resource, ageMs, ...wait } of rowWaits) {
+    for (const { resource, ...wait } of rowWaits) {
         const name = `connection ${wait.connection} of ${resource}`;
         const holder = node(wait.holder ?? { session: name, transaction: 0, name });
         const waiter = holder && node(wait.waiter);
         if (waiter) {
             waiter.waitsFor.push(holder);
-            holder.waiters.push({ waiter, resource, ageMs });
+            holder.waiters.push({ waiter, resource, since: wait.since });
         } else {
             left++;
         }
@@ -117,7 +118,7 @@ const lockLink = ({ lock, resource }) => (resource
     : link(to.one("locks", lock), named(lock)));
 
 function waiting(wait, holder, closes) {
-    const { waiter, ageMs } = wait;
-    return h("div", { class: closes ? "box closes" : "box" }, h("b", {}, process(waiter)), " has waited ", sinceMs(ageMs),
+    const { waiter } = wait;
+    return h("div", { class: closes ? "box closes" : "box" }, h("b", {}, process(waiter)), " has waited ", since(wait.since),
         " for ", lockLink(wait), h("small", {}, ", held by ", waiter === holder ? "the same process" : named(holder.name)));
 }

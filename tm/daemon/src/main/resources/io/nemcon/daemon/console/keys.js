@@ -45,13 +45,22 @@ function press(key, page) {
     } else if (key === "k" || (key === "ArrowUp" && inList)) {
         page.rows?.move(-1);
     } else if (key === "u" && page.route.id !== null) {
-        location.hash = `#/${page.route.name}`;
+        up(page.route.query.instance ? page.route.hash.split("?")[0] : `#/${page.route.name}`);
     } else if (key === "?") {
         shortcuts();
     } else {
         return false;
     }
     return true;
+}
+
+/** Going back keeps the list's filter and position. */
+function up(list) {
+    if (history.state?.from?.split("?")[0] === list) {
+        history.back();
+    } else {
+        location.hash = list;
+    }
 }
 
 export function shortcuts() {

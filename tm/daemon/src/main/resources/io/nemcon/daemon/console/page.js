@@ -2,12 +2,12 @@
 import { h } from "./dom.js";
 import { now } from "./time.js";
 import { heading } from "./parts.js";
+import { sentence } from "./words.js";
 import { Rows } from "./rows.js";
 
 /** Reading takes at most a tenth of the time, however much changes. */
 const REST_SHARE = 10;
 const REST_MIN_MS = 300;
-const UNAUTHORIZED = 401;
 
 /** Who types a filter presses the next key before this has passed. */
 const TYPING_MS = 150;
@@ -18,17 +18,18 @@ export class Page {
      *     `every` it is read again after so many milliseconds, for what changes without an entry in the group's log
      * @param watch has the status and the problems of the group
      * @param draw draws everything again
-     * @param signIn lets a person log in
+     * @param position to which it returns once it is read; see {@link position}
      */
-    constructor(definition, route, watch, draw, signIn) {
+    constructor(definition, route, watch, draw, position) {
         this.definition = definition;
         this.route = route;
         this.draw = draw;
-        this.signIn = signIn;
+        this.wantedPosition = position;
         this.key = `${route.name} ${route.id ?? ""}`;
         this.rows = definition.list && new Rows(definition.list(route, watch));
         this.data = null;
         this.failed = null;
+        this.missing = null;
         this.readAt = null;
         this.read();
     }
@@ -40,7 +41,7 @@ export class Page {
 
     /** Other filters for the same page. What it shows stays until the group has answered. */
     turnTo(route) {
-        this.route.query = route.query;
+        Object.assign(this.route, route);
         this.rows?.forget();
         this.draw();
         clearTimeout(this.typing);
@@ -75,20 +76,21 @@ export class Page {
             }
             this.data = data;
             this.failed = null;
+            this.missing = null;
             this.readAt = now();
         } catch (problem) {
             if (turn !== this.turn) {
                 return;
             }
-            if (problem.status === UNAUTHORIZED) {
-                this.signIn();
-            }
-            this.failed = problem.message;
+            this.missing = problem.missing ? problem.message : null;
+            this.failed = problem.missing ? null : problem.message;
+            this.data = problem.missing ? null : this.data;
         }
         this.reading = false;
         this.restUntil = Date.now() + Math.max(REST_MIN_MS, (Date.now() - began) * REST_SHARE);
         if (!this.closed) {
             this.draw();
+            this.returnToPosition();
             if (this.wanted) {
                 this.plan(0);
             } else if (this.definition.every) {
@@ -98,8 +100,28 @@ export class Page {
         }
     }
 
+    /** Where the window is, and which row the keyboard has selected. */
+    position() {
+        return this.wantedPosition ?? { y: scrollY, row: this.rows?.active ?? -1 };
+    }
+
+    async returnToPosition() {
+        const position = this.wantedPosition;
+        this.wantedPosition = null;
+        if (position) {
+            await this.rows?.readAsFarAs(position.y, () => this.closed).catch(() => {}); // the banner says why it has failed
+            if (!this.closed) {
+                scrollTo(0, position.y);
+                this.rows?.select(position.row);
+            }
+        }
+    }
+
     view(context) {
         const { definition, data, rows, route } = this;
+        if (this.missing) {
+            return [heading(this.title()), h("div", { class: "empty" }, sentence(this.missing))];
+        }
         if (definition.load && !data) {
             return [heading(this.title()), !this.failed && h("p", { class: "none" }, "Loading")];
         }
@@ -119,5 +141,6 @@ export class Page {
         this.turn++;
         clearTimeout(this.planned);
         clearTimeout(this.next);
+        clearTimeout(this.typing);
     }
 }

@@ -11,7 +11,10 @@ export const levelOf = (severity) => (severity ? LEVELS[severity] ?? "bad" : "ok
 export const pageOf = (area) => to.page(area.toLowerCase());
 
 /** Returns the address of the page that says more about a problem. */
-export function detailsOf({ area, subject }) {
+export function detailsOf({ rule, area, subject }) {
+    if (rule === "PREPARED_TOO_LONG" || rule === "PREPARED_NEAR_LIMIT") {
+        return to.page("transactions", { resource: subject });
+    }
     return subject === null || area === "CLUSTER" ? pageOf(area) : to.one(area.toLowerCase(), subject);
 }
 

@@ -16,6 +16,7 @@ const MARGIN = 12;
 
 const phone = matchMedia("(max-width: 44rem)");
 const ROW_PX = { desk: 36, phone: 58 };
+const rowPx = () => (phone.matches ? ROW_PX.phone : ROW_PX.desk);
 
 /**
  * What a list shows.
@@ -43,6 +44,7 @@ export class Rows {
         this.element.addEventListener("focusin", (event) => {
             const row = event.target.closest("[data-place]");
             this.active = row ? Number(row.dataset.place) : this.active;
+            this.activeKey = row ? this.listing.key(this.rows[this.active]) : this.activeKey;
         });
         this.active = -1;
         this.window = { first: 0, last: 0 };
@@ -133,8 +135,10 @@ export class Rows {
             return;
         }
         const { columns, label } = this.listing;
-        const px = phone.matches ? ROW_PX.phone : ROW_PX.desk;
-        const above = -this.element.getBoundingClientRect().top;
+        const px = rowPx();
+        const shift = this.shiftOfFocus(rows);
+        this.active += shift;
+        const above = shift * px - this.element.getBoundingClientRect().top;
         const first = Math.max(0, Math.min(rows.length, Math.floor(above / px)) - MARGIN);
         const last = Math.min(rows.length, Math.ceil((above + innerHeight) / px) + MARGIN);
         this.window = { first, last };
@@ -155,14 +159,42 @@ export class Rows {
                 h("div", {
                     key: "below", class: "gap", role: "none", css: { height: `${Math.max(0, rows.length - last) * px}px` },
                 }))));
+        if (shift !== 0) {
+            scrollBy(0, shift * px);
+        }
         if (this.due()) {
             this.renew().catch(() => {}); // the banner says that the group does not answer
         }
     }
 
+    /** Returns by how many places the selected row has moved, because others have come or gone above it. */
+    shiftOfFocus(rows) {
+        const place = this.element.contains(document.activeElement)
+            ? rows.findIndex((row) => this.listing.key(row) === this.activeKey) : -1;
+        return place < 0 ? 0 : place - this.active;
+    }
+
+    /** Reads on until the window can be scrolled to this position, or the list ends. */
+    async readAsFarAs(y, isCancelled) {
+        while (!isCancelled() && this.rows.length * rowPx() < y + innerHeight && !this.pages.at(-1).read) {
+            this.window = { first: this.rows.length, last: this.rows.length };
+            await this.renew();
+        }
+    }
+
+    /** Gives the focus to the row at this place if it is in the window. */
+    select(place) {
+        this.draw();
+        const link = this.element.querySelector(`[data-place="${place}"] a`);
+        const { top = -1, bottom } = link?.getBoundingClientRect() ?? {};
+        if (top >= 0 && bottom <= innerHeight) {
+            link.focus({ preventScroll: true });
+        }
+    }
+
     /** Draws again only if the window shows what is not drawn yet. */
     scrolled() {
-        const px = phone.matches ? ROW_PX.phone : ROW_PX.desk;
+        const px = rowPx();
         const above = -this.element.getBoundingClientRect().top;
         const { first, last } = this.window;
         if (above < first * px || above + innerHeight > last * px) {
@@ -196,11 +228,10 @@ export class Rows {
         if (length === 0) {
             return;
         }
-        this.active = Math.max(0, Math.min(length - 1, this.active + by));
-        const find = () => this.element.querySelector(`[data-place="${this.active}"] a`);
+        const place = Math.max(0, Math.min(length - 1, this.active + by));
+        const find = () => this.element.querySelector(`[data-place="${place}"] a`);
         if (!find()) {
-            const px = phone.matches ? ROW_PX.phone : ROW_PX.desk;
-            scrollTo(0, scrollY + this.element.getBoundingClientRect().top + this.active * px - innerHeight / 2);
+            scrollTo(0, scrollY + this.element.getBoundingClientRect().top + place * rowPx() - innerHeight / 2);
             this.draw();
         }
         find()?.focus({ preventScroll: true });

@@ -51,9 +51,6 @@ export function since(iso, words = "") {
 
 export const ago = (iso) => since(iso, " ago");
 
-/** For durations that a node gives in milliseconds. */
-export const sinceMs = (ms, words) => since(new Date(now() - ms).toISOString(), words);
-
 /** The time of day, and the date unless it is today's. */
 export function clock(iso) {
     const at = new Date(iso);

@@ -3,8 +3,6 @@ import { get } from "./api.js";
 import { now } from "./time.js";
 import { leaderOf } from "./problems.js";
 
-const UNAUTHORIZED = 401;
-
 /** How often the node is asked for the status and the problems. */
 const STATUS_MS = 5_000;
 const LOST_MS = 2_000;
@@ -16,11 +14,9 @@ const REOPEN_MS = 5_000;
 export class Watch {
     /**
      * @param seen called when there is something new to show
-     * @param denied called when somebody has to log in again
      * @param changed called with the topics of a change in the group; empty means that all may have changed
      */
-    constructor(seen, denied, changed) {
-        this.denied = denied;
+    constructor(seen, changed) {
         this.seen = seen;
         this.changed = changed;
         this.status = null;
@@ -67,6 +63,9 @@ export class Watch {
             this.changed([]);
         });
         events.addEventListener("error", () => {
+            if (this.live) {
+                this.look(); // the node may be gone, or the session may have ended
+            }
             this.live = false;
             if (events.readyState === EventSource.CLOSED) {
                 this.reopening = setTimeout(() => this.listen(), REOPEN_MS);
@@ -91,17 +90,16 @@ export class Watch {
             const leader = leaderOf(this.status)?.node;
             const back = this.lostSince !== null || leader !== this.leader;
             this.leader = leader;
+            this.unchecked = this.lostSince === null ? this.unchecked : null;
             this.lostSince = null;
             this.heardAt = now();
             if (back || !this.live) {
                 this.changed([]);
             }
-        } catch (failed) {
-            if (failed.status === UNAUTHORIZED) {
-                this.denied();
-            } else {
-                this.lostSince ??= now();
-            }
+        } catch {
+            this.lostSince ??= now();
+            this.health = null;
+            this.unchecked = "Without an answer of this node, nothing is known of the group's problems.";
         }
         this.seen();
         if (!this.checking && !this.lostSince) {
@@ -115,10 +113,8 @@ export class Watch {
         try {
             this.health = this.dated(await get("problems"));
         } catch (failed) {
-            if (!failed.lost) { // otherwise the page says that the node does not answer
-                this.health = null;
-                this.unchecked = `The group could not be checked: ${failed.message}`;
-            }
+            this.health = null;
+            this.unchecked = `The group could not be checked: ${failed.message}`;
         }
         this.checking = false;
         this.seen();

@@ -1,51 +1,16 @@
 /** The group's own words, in sentences for people. */
 
-export const OUTCOMES = {
+export const TRANSACTION_STATES = {
+    ACTIVE: { level: "off", text: "Active" },
+    IN_DOUBT: { level: "warn", text: "In doubt" },
+    NEEDS_OPERATOR: { level: "bad", text: "Needs an operator" },
+    COMMITTING: { level: "warn", text: "Committing" },
+    ROLLING_BACK: { level: "warn", text: "Rolling back" },
+    NOT_FINISHED: { level: "warn", text: "Not finished" },
     COMMITTED: { level: "ok", text: "Committed" },
-    ABORTED: { level: "off", text: "Rolled back" },
-    PENDING: { level: "warn", text: "Pending" },
-    FORGOTTEN: { level: "bad", text: "Forgotten" },
+    ROLLED_BACK: { level: "off", text: "Rolled back" },
+    UNKNOWN: { level: "off", text: "Unknown" },
 };
-
-const REASONS = {
-    APPLICATION: "The application rolled it back.",
-    VOTED_NO: "A database refused to prepare its branch.",
-    PREPARE_UNANSWERED: "A database did not answer when it was asked to prepare.",
-    TIMEOUT: "The transaction timed out.",
-    SESSION_ENDED: "Its application ended before it had decided.",
-    OWNER_UNKNOWN: "Its application does not know it, or was disconnected.",
-    BELOW_WATERMARK: "Its application had already abandoned it.",
-    OPERATOR: "An operator decided.",
-    LIMIT_REACHED: "A limit of the group did not let it commit. The application's error names the limit.",
-    OWNER_FAILED: "An error in its application, such as too little memory, ended the commit.",
-    JOINED_VOTED_NO: "A service that took part refused to commit.",
-    JOINED_UNANSWERED: "A service that took part did not answer in time.",
-    JOINED_SESSION_ENDED: "A service that took part ended before the decision.",
-    LOCK_LOST: "A lock that it relied on was lost.",
-    DEADLOCK: "It was the victim of a deadlock.",
-};
-
-/** Says why a transaction ended as it did, or why it has not ended. */
-export function why(tx) {
-    if (tx.reason && tx.reason !== "NONE") {
-        return REASONS[tx.reason] ?? tx.reason;
-    }
-    if (tx.outcome === "COMMITTED") {
-        return tx.unfinished > 0
-            ? "It is decided. Agents commit what is left as soon as they reach its databases."
-            : "All its branches have committed.";
-    }
-    if (tx.outcome === "FORGOTTEN") {
-        return "A database has a branch of it that is still prepared. The group no longer has its outcome, so an"
-            + " operator has to decide.";
-    }
-    if (tx.outcome === "PENDING") {
-        return tx.deciders?.length || !tx.owner.alive
-            ? "Its last resource decides it by a local commit. The group is waiting for that database's answer."
-            : "Its application has not decided yet.";
-    }
-    return "";
-}
 
 /** Of the id's four parts (group, incarnation, session, number) the last two tell transactions of one group apart. */
 const ID = /^[0-9a-f]{24}([0-9a-f]{16})([0-9a-f]{16})$/;
@@ -88,8 +53,11 @@ export const HEALTH = {
     UNKNOWN: { level: "off", text: "Unknown" },
 };
 
-/** Begins a text of the group as a sentence, and ends it as one. */
-export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1) + (/[.:?!]$/.test(text) ? "" : ".");
+/** Begins a text of the group as a sentence, and ends it as one. One of these names at its beginning keeps its case. */
+export function sentence(text, ...names) {
+    const isName = names.some((name) => name && text.startsWith(`${name} `));
+    return (isName ? text : text.charAt(0).toUpperCase() + text.slice(1)) + (/[.:?!]$/.test(text) ? "" : ".");
+}
 
 const number = new Intl.NumberFormat("en");
 

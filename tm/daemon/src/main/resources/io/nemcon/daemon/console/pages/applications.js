@@ -1,13 +1,14 @@
 /** The applications and standalone agents that are connected to the group. */
 import { h } from "../dom.js";
+import { getAll } from "../api.js";
 import { length, since } from "../time.js";
-import { filters, heading, named, section, state, table, to } from "../parts.js";
-import { count, figure } from "../words.js";
+import { filters, heading, named, section, state, to } from "../parts.js";
+import { count } from "../words.js";
 
 /** Sessions send no events, so the page is read again after this time. */
 const EVERY_MS = 5_000;
 
-/** Rows of the table of risks. They suffice for all that one process reports. */
+/** Risks that are listed. They suffice for all that one process reports. */
 const RISKS_MAX = 20;
 
 /** The most urgent first. */
@@ -46,10 +47,11 @@ export const applications = {
         ],
         none: () => (route.query.name ? "No connected process has such a name." : "No application is connected."),
     }),
-    view: ({ route, rows }) => [
+    load: (id, { name }) => getAll("applications", "applications", { name }),
+    view: ({ route, rows, data }) => [
         heading("Applications"),
         filters(route, [{ name: "name", label: "Name contains" }]),
-        risksOf(rows.rows),
+        risksOf(data),
         rows.element,
     ],
 };
@@ -72,7 +74,7 @@ function summary({ risks, risksOmitted }) {
     return state({ level, text: `${same}${risksOmitted && same === risks.length ? "+" : ""} ${text.toLowerCase()}` });
 }
 
-/** The risks of the processes that have been read. Processes with the same name and risk share a row. */
+/** Processes with the same name and risk share an entry. */
 function risksOf(processes) {
     const found = new Map();
     for (const { name, risks } of processes) {
@@ -84,10 +86,17 @@ function risksOf(processes) {
     const all = [...found.values()].sort((a, b) => rank(a) - rank(b));
     const omitted = processes.some(({ risksOmitted }) => risksOmitted > 0);
     return all.length > 0 && section("Risks",
-        table(["Application", "Status", "Risk", "Subject", "Processes"], all.slice(0, RISKS_MAX).map((risk) =>
-            [named(risk.name), state(statusOf(risk)), risk.id, named(risk.subject ?? "–"), figure(risk.processes)]), "Risks"),
+        h("ul", { class: "risks" }, all.slice(0, RISKS_MAX).map(riskEntry)),
         h("p", { class: "none" },
             all.length > RISKS_MAX && `Filter by name to see ${count(all.length - RISKS_MAX, "more risk")}. `,
             omitted && "Some processes have more risks than they report. ",
-            "Each application's log has the details, and docs/reference/risks.md has the remedies."));
+            "Each application's log has the details."));
+}
+
+function riskEntry(risk) {
+    const withCode = (text) => text.split("`").map((part, place) => (place % 2 ? h("code", {}, part) : part));
+    return h("li", {},
+        h("p", {}, state(statusOf(risk)), " ", h("b", {}, risk.id), risk.subject && [": ", named(risk.subject)], " in ", named(risk.name),
+            ` (${count(risk.processes, "process", "processes")})`),
+        risk.consequence && h("p", {}, withCode(risk.consequence), " ", h("b", {}, "Remedy: "), withCode(risk.remedy)));
 }

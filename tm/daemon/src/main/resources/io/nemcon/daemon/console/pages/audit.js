@@ -1,8 +1,12 @@
 /** What people have told the group to do, with who and why. */
 import { h } from "../dom.js";
+import { get } from "../api.js";
 import { ago } from "../time.js";
-import { filters, heading, icon } from "../parts.js";
+import { filters, heading, icon, link, table, to } from "../parts.js";
 import { shortId } from "../words.js";
+
+/** Reasons and outcomes are shown in full, so the rows differ in height, and are read a page at a time. */
+const ROWS = 100;
 
 const WORDS = [
     ["", "all"], ["tx resolve", "transactions decided"], ["incident close", "incidents closed"], ["lock release", "locks released"],
@@ -13,29 +17,25 @@ const WORDS = [
 export const audit = {
     title: "Audit",
     topics: ["audit"],
-    list: (route) => ({
-        path: "audit",
-        field: "audit",
-        label: "What people did, newest first",
-        key: (row) => row.row,
-        query: () => ({ who: route.query.who, what: route.query.what }),
-        columns: [
-            { name: "What", at: "main", width: "minmax(10rem, 2fr)", cell: what },
-            { name: "When", at: "side", width: "6.5rem", cell: (row) => ago(row.at) },
-            { name: "Who", at: "meta", width: "minmax(6rem, 1fr)", cell: (row) => row.who },
-            { name: "Why", width: "minmax(8rem, 2fr)", cell: (row) => h("span", { title: row.reason }, row.reason) },
-            { name: "Outcome", at: "end", width: "minmax(6rem, 1fr)", cell: (row) => h("span", { title: row.outcome }, row.outcome) },
-        ],
-        none: () => "The audit log is empty. Nothing is recorded until all nodes support ledger version 5.",
-    }),
-    view: ({ route, rows }) => [
-        heading("Audit", null, h("p", { class: "none" }, "Every action of an operator, including those that were refused.")),
+    load: (id, { who, what: words, after }) => get("audit", { who, what: words, after, limit: ROWS }),
+    view: ({ route, data }) => [
+        heading("Audit", null, h("p", { class: "none" }, "What operators have told the group to do, and what it has refused.")),
         filters(route, [{ name: "what", label: "What", options: WORDS }, { name: "who", label: "Who" }]),
-        rows.element,
+        data.audit.length === 0 ? h("div", { class: "empty" }, none(route.query, data))
+            : table(["What", "When", "Who", "Why", "Outcome"],
+                data.audit.map((row) => [what(row), ago(row.at), row.who, row.reason, row.outcome]), "What people did, newest first"),
+        data.more && h("p", {}, link(to.page("audit", { ...route.query, after: data.next }), "Older entries")),
     ],
 };
 
+function none(query, { kept }) {
+    if (!kept) {
+        return "Nothing is recorded until all nodes support ledger version 5.";
+    }
+    return Object.values(query).some(Boolean) ? "No entry matches these filters." : "The audit log is empty.";
+}
+
 function what({ what: words, subject, done, times }) {
-    return h("span", { class: "state", title: `${words} ${subject}` }, icon(done ? "ok" : "off"),
-        h("span", {}, `${words} ${shortId(subject)}${times > 1 ? ` (${times} times)` : ""}`));
+    return h("span", { title: `${words} ${subject}` }, icon(done ? "ok" : "off"),
+        ` ${words} ${shortId(subject)}${times > 1 ? ` (${times} times)` : ""}`);
 }

@@ -22,8 +22,9 @@ export const cluster = {
 
 /** @param act lets a person change the group; missing for a reader, and without a leader */
 function nodes(status, health, act) {
+    const hasSuccessor = status.nodes.some((node) => node.role === "follower" && node.kind !== "observer");
     return [
-        heading("Cluster", act && button("Transfer leadership…", () => act(lead())),
+        heading("Cluster", act && hasSuccessor && button("Transfer leadership…", () => act(lead(status))),
             h("p", { class: "none" }, bears(status))),
         h("div", { class: "nodes" },
             table(["Node", "Role", "Behind", "Version", "Disk", "Uptime", ...(act ? ["Actions"] : [])],
@@ -41,7 +42,7 @@ function row(node, status, health, act) {
     const name = h("span", {}, h("b", {}, node.node), node.node === status.self && h("small", {}, " serves this console"),
         node.http && node.node !== status.self && h("small", {}, " ", link(node.http, "its console")));
     if (node.error) {
-        return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", ...actions(node, act)];
+        return [name, state({ level: "bad", text: "No answer" }, node.error), "", "", "", "", ...actions(node, status, act)];
     }
     const role = ROLES[node.role] ?? { level: "warn", text: node.role };
     const slow = health?.problems.find(({ rule, subject }) => rule === "DISK_SLOW" && subject === node.node);
@@ -54,26 +55,27 @@ function row(node, status, health, act) {
         [slow && [state({ level: "bad", text: "Slow" }, slow.detail), " "],
             node.diskTotal ? `${size(node.diskFree)} of ${size(node.diskTotal)} free` : "–"],
         node.upMs == null ? "–" : length(node.upMs),
-        ...actions(node, act),
+        ...actions(node, status, act),
     ];
 }
 
 /** Returns the cell with the buttons, or no cell. */
-function actions(node, act) {
+function actions(node, status, act) {
     return !act ? [] : [h("span", { class: "actions" },
         node.kind === "observer" && button("Promote…", () => act(member("promote", node.node)), "quiet"),
-        node.role === "follower" && node.kind !== "observer" && button("Make leader…", () => act(lead(node.node)), "quiet"),
-        button("Remove…", () => act(member("remove", node.node)), "quiet", { "aria-label": `Remove ${node.node}…` }))];
+        node.role === "follower" && node.kind !== "observer" && button("Make leader…", () => act(lead(status, node.node)), "quiet"),
+        status.nodes.length > 1 && button("Remove…", () => act(member("remove", node.node)), "quiet", { "aria-label": `Remove ${node.node}…` }))];
 }
 
-function lead(node) {
+function lead(status, node) {
+    const from = leaderOf(status).node;
     return {
         title: node ? `Make ${node} the leader` : "Transfer leadership",
         verb: "Transfer",
-        effect: "Running transactions pause for a moment and continue.",
+        effect: `${from} stops being the leader. Running transactions pause for a moment and continue.`,
         path: "leader",
-        body: node ? { node } : {},
-        command: () => commands.transfer(node),
+        body: { from, node },
+        command: () => commands.transfer(from, node),
         done: node ? `${node} was asked to become the leader` : "Another voter is now the leader",
     };
 }

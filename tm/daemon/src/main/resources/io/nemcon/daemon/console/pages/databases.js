@@ -73,6 +73,7 @@ export const database = {
         problems(row, watch),
         facts([
             ["Unfinished", [link(to.page("transactions", { resource: row.resource }), count(row.unfinished, "branch", "branches")),
+                " of decided transactions",
                 row.oldestUnfinishedSince && [", the oldest decided ", ago(row.oldestUnfinishedSince)]]],
             ["Incidents", row.incidentsOpen ? link(to.page("incidents"), `${row.incidentsOpen} open`) : "none open"],
             ["Last recovery scan", row.lastFullScanAt ? [ago(row.lastFullScanAt), row.scanWanted && ", rescan due"]
@@ -84,7 +85,7 @@ export const database = {
             ? h("ul", { class: "agents" }, agent(row.activeAgent, "active"), row.standbyAgents.map((one) => agent(one, "standby")))
             : h("p", {}, "None: prepared branches in this database keep their locks until an application that uses the database,"
                 + " or a standalone agent, is started.")),
-        act && h("div", { class: "buttons" }, button("Remove the database…", () => act(remove(row)))),
+        act && !row.activeAgent && h("div", { class: "buttons" }, button("Remove the database…", () => act(remove(row)))),
     ],
 };
 
@@ -137,16 +138,18 @@ function agent({ session, name, kind }, does) {
         ` ${kind === "AGENT" ? "standalone agent" : "application"}, session ${session}`));
 }
 
-function remove({ resource }) {
+function remove({ resource, unfinished, incidentsOpen }) {
+    const left = unfinished + incidentsOpen;
     return {
         title: `Remove database ${resource}`,
         verb: "Remove it",
         effect: "Only for a database that is permanently gone: the group will no longer keep transaction outcomes for it."
             + " Refused while a process uses it, or while it has unfinished branches or open incidents.",
         path: `resources/${part(resource)}/remove`,
-        body: {},
-        option: { name: "settled", label: "I have resolved by hand what is left: its branches count as finished, its incidents as closed" },
-        command: (settled) => commands.remove(resource, settled),
+        body: { left },
+        option: { name: "settled", label: `I have resolved by hand what is left: ${count(unfinished, "branch counts", "branches count")} as`
+            + ` finished, and ${count(incidentsOpen, "incident")} as closed` },
+        command: (settled) => commands.remove(resource, settled, left),
         done: `Database ${resource} is removed`,
     };
 }

@@ -72,7 +72,7 @@ export const incident = {
             ["Databases of the transaction", found.tx && databaseLinks(found.databases)],
             ["Branch", found.branch && h("code", {}, found.branch)],
         ]),
-        section("Evidence", h("p", { class: "evidence" }, found.evidence)),
+        section("Evidence, as it was reported", h("p", { class: "evidence" }, found.evidence)),
         found.loss && section("The loss", h("p", {}, found.loss.summary)),
         found.closing
             ? section("How it was resolved", h("p", {}, `${found.closing.who}: ${found.closing.reason}`),
@@ -104,6 +104,7 @@ const SEVERAL = "several-databases";
 
 function resume({ incident: id, resource, loss }) {
     const held = [...new Map(loss.held.map((branch) => [branch.tx, branch])).values()];
+    const seen = [...loss.lostBranches, ...loss.held.map((branch) => branch.incident)].join(",");
     const scope = { name: "scope", label: "What has lost commits?", options: [
         ["only-this-database", `Only ${resource}${held.length ? `. Agents commit ${count(held.length, "held transaction")}` : ""}`],
         [SEVERAL, "Several databases were restored"],
@@ -116,8 +117,8 @@ function resume({ incident: id, resource, loss }) {
     const body = (answers) => {
         const chosen = (verb) => held.map((branch) => branch.tx).filter((tx) => answers[tx] === verb).join(",");
         return answers.scope === SEVERAL
-            ? { scope: SEVERAL, commit: chosen("commit"), rollback: chosen("rollback") }
-            : { scope: "only-this-database" };
+            ? { seen, scope: SEVERAL, commit: chosen("commit"), rollback: chosen("rollback") }
+            : { seen, scope: "only-this-database" };
     };
     return {
         title: loss.suspended ? `Resume work in ${resource}` : `Close the incidents of the loss in ${resource}`,

@@ -1,7 +1,7 @@
 /** Locks with their holders and waiters, and who waits for whom. */
 import { h } from "../dom.js";
 import { get, part } from "../api.js";
-import { sinceMs } from "../time.js";
+import { since } from "../time.js";
 import { button, filters, heading, named, section, state, table, to } from "../parts.js";
 import { CLAIMS, CLAIM_HELP, count, figure } from "../words.js";
 import { commands } from "../commands.js";
@@ -26,7 +26,7 @@ export const locks = {
             { name: "Lock", at: "main", width: "minmax(9rem, 2fr)", cell: (lock) => lock.lock },
             { name: "State", at: "side", width: "8.5rem", cell: ({ holders }) => (holders[0] ? state(CLAIMS[holders[0].state]) : "free") },
             { name: "Holder", at: "meta", width: "minmax(8rem, 2fr)", cell: holderOf },
-            { name: "Held for", width: "5rem", cell: ({ holders }) => (holders[0] ? sinceMs(holders[0].ageMs) : "–") },
+            { name: "Held for", width: "5rem", cell: ({ holders }) => (holders[0] ? since(holders[0].since) : "–") },
             { name: "Waiting", at: "end", width: "5.5rem", unit: "waiting", cell: ({ waiterCount }) => figure(waiterCount) },
         ],
         none: () => (route.query.prefix ? "No held lock has a name with this prefix." : "Nobody holds a lock."),
@@ -69,7 +69,7 @@ function claimants(all, total, label) {
         table(["Process", "State", "Age", "Mode", "Transaction", "Note"], all.map((one) => [
             h("b", {}, one.name),
             state(CLAIMS[one.state], CLAIM_HELP[one.state]),
-            sinceMs(one.ageMs),
+            since(one.since),
             one.permits > 1 ? count(one.permits, "permit") : one.alone ? "exclusive" : "shared",
             one.transaction ? `#${one.transaction}` : "none",
             one.note,
@@ -78,14 +78,17 @@ function claimants(all, total, label) {
     ];
 }
 
-function release({ lock: name, holders }) {
+function release({ lock: name, holders, holderCount, releaseToken }) {
+    const names = holders.map((one, place) => [place > 0 && (place === holders.length - 1 ? " and " : ", "), named(one.name)]);
+    const others = holderCount - holders.length;
     return {
         title: "Forcibly release the lock",
         verb: "Release",
-        effect: [named(holders[0].name), " can no longer commit under lock ", named(name), ". The next waiter gets the lock."],
+        effect: [names, " can no longer commit under lock ", named(name),
+            others > 0 ? `. ${count(others, "later holder keeps", "later holders keep")} it.` : ". The next waiter gets the lock."],
         path: `locks/${part(name)}/release`,
-        body: {},
-        command: () => commands.release(name),
+        body: { token: releaseToken },
+        command: () => commands.release(name, releaseToken),
         done: "The lock is released",
     };
 }

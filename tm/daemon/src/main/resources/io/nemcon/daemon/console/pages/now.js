@@ -50,7 +50,7 @@ function problem(one) {
             h("div", {}, h("h2", {}, h("span", { class: "unseen" }, level === "bad" ? "Critical: " : "Warning: "), one.summary),
                 h("p", {}, one.detail))),
         h("dl", {},
-            h("div", {}, h("dt", {}, one.since ? "Since" : "Seen for"), h("dd", {}, since(one.since ?? one.seen))),
+            h("div", {}, h("dt", {}, one.since ? "Since" : "On this page for"), h("dd", {}, since(one.since ?? one.seen))),
             h("div", {}, h("dt", {}, "Affects"), h("dd", {}, one.affects)),
             h("div", { class: "steps" }, h("dt", {}, "What to do"), h("dd", {}, link(detailsOf(one), one.advice)))));
 }

@@ -1,14 +1,13 @@
 /** Registered services, and the instances of one of them by zone. */
 import { h } from "../dom.js";
-import { get, part } from "../api.js";
+import { get, getAll, part } from "../api.js";
 import { since } from "../time.js";
 import { button, facts, filters, heading, link, named, section, state, to } from "../parts.js";
 import { commands } from "../commands.js";
 import { stateOf } from "../problems.js";
 import { HEALTH, count, figure } from "../words.js";
 
-const ZONES_SEEN = 1000;
-const NOT_FOUND = 404;
+const HEALTHS = [["", "all"], ["SUSPECT", "Suspect"], ...Object.entries(HEALTH).map(([value, { text }]) => [value, text])];
 const PROTOCOLS = { nemcon: "Nemcon", zookeeper: "ZooKeeper", eureka: "Eureka", consul: "Consul" };
 
 export const services = {
@@ -45,13 +44,11 @@ export const service = {
     topics: ["services"],
     list: (route) => ({
         path: `services/${part(route.id)}`,
-        get: instancesOf,
         field: "instances",
         label: "Instances",
         key: (instance) => instance.id,
-        href: ({ id }) => to.page(`services/${encodeURIComponent(route.id)}`, { zone: route.query.zone, instance: id }),
-        query: () => ({}),
-        keep: (instance) => !route.query.zone || (instance.zone ?? "") === route.query.zone,
+        href: ({ id }) => to.page(`services/${encodeURIComponent(route.id)}`, { instance: id }),
+        query: () => ({ search: route.query.search, health: route.query.health, zone: route.query.zone }),
         columns: [
             { name: "Id", at: "main", width: "minmax(7rem, 3fr)", cell: ({ id }) => h("span", { title: id }, id) },
             { name: "Health", at: "side", width: "7rem", cell: healthOf },
@@ -61,49 +58,25 @@ export const service = {
             { name: "Credential", width: "minmax(5rem, 1fr)", cell: ({ credential }) => credential ?? "–" },
             { name: "Since", at: "end", width: "4rem", cell: (instance) => since(instance.since) },
         ],
-        none: () => "No instance is registered.",
+        none: () => "No instance matches these filters.",
     }),
-    load: async (id, query) => {
-        const page = await instancesOf(`services/${part(id)}`, { limit: ZONES_SEEN });
-        const zones = new Map();
-        for (const instance of page.instances) {
-            const zone = zones.get(instance.zone ?? "") ?? { up: 0, all: 0 };
-            zone.all++;
-            zone.up += instance.health === "UP" && !instance.suspect ? 1 : 0;
-            zones.set(instance.zone ?? "", zone);
-        }
-        return {
-            zones: [...zones].sort(([a], [b]) => a.localeCompare(b)),
-            wanted: query.instance,
-            chosen: query.instance && await find(id, query.instance, page),
-        };
-    },
-    view: ({ route, rows, data: { zones, wanted, chosen }, act }) => (wanted ? instancePage(route, wanted, chosen, act) : [
-        heading(`Service ${route.id}`, null, h("p", { class: "none" }, zones.map(([zone, { up, all }]) =>
-            `${zone || "no zone"}: ${up} of ${count(all, "instance")} up`).join(" · "))),
-        zones.length > 1 && filters(route, [
-            { name: "zone", label: "Zone", options: [["", "all"], ...zones.filter(([zone]) => zone).map(([zone]) => [zone, zone])] },
+    load: async (id, { instance }) => (instance
+        ? { chosen: (await getAll(`services/${part(id)}`, "instances", { search: instance })).find((one) => one.id === instance) }
+        : get(`zones/${part(id)}`)),
+    view: ({ route, rows, data: { zones, chosen }, act }) => (route.query.instance ? instancePage(route, route.query.instance, chosen, act) : [
+        heading(["Service ", named(route.id)], null, h("p", { class: "wide zones" }, zones.map(zoneState))),
+        filters(route, [
+            { name: "search", label: "Id or address contains" },
+            { name: "health", label: "Health", options: HEALTHS },
+            { name: "zone", label: "Zone", options: [["", "all"], ...zones.filter(({ zone }) => zone).map(({ zone }) => [zone, zone])] },
         ]),
         rows.element,
     ]),
 };
 
-/** A service ends with its last instance, which is no error on the page that has just removed it. */
-async function instancesOf(path, query) {
-    try {
-        return await get(path, query);
-    } catch (failed) {
-        if (failed.status !== NOT_FOUND) {
-            throw failed;
-        }
-        return { instances: [] };
-    }
-}
-
-async function find(name, id, page) {
-    const found = page.instances.find((instance) => instance.id === id);
-    return found || !page.more ? found
-        : find(name, id, await instancesOf(`services/${part(name)}`, { after: page.next, limit: ZONES_SEEN }));
+function zoneState({ zone, up, instances }) {
+    const level = up === instances ? "ok" : up > 0 ? "warn" : "bad";
+    return state({ level, text: `${zone ?? "no zone"}: ${up > 0 ? "" : "down, "}${figure(up)} of ${count(instances, "instance")} up` });
 }
 
 function healthOf(instance) {
@@ -133,14 +106,14 @@ function instancePage(route, id, instance, act) {
     ];
 }
 
-function removal({ service: name, id }) {
+function removal({ service: name, id, since: registered }) {
     return {
         title: "Remove the instance",
         verb: "Remove",
         effect: ["Clients no longer find ", named(id), ". If its application is still running, it may register again."],
         path: `services/${part(name)}/remove`,
-        body: { id },
-        command: () => commands.removeInstance(name, id),
+        body: { id, since: registered },
+        command: () => commands.removeInstance(name, id, registered),
         done: "The instance is removed",
     };
 }

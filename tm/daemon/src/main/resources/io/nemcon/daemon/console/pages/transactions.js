@@ -2,18 +2,25 @@
 import { h } from "../dom.js";
 import { get, part } from "../api.js";
 import { ago, clock, now, since } from "../time.js";
-import { button, facts, filters, heading, link, section, state, to } from "../parts.js";
+import { button, facts, filters, heading, icon, link, section, state, to } from "../parts.js";
 import { commands } from "../commands.js";
-import { OUTCOMES, count, sentence, shortId, some, why } from "../words.js";
+import { TRANSACTION_STATES, count, sentence, shortId, some } from "../words.js";
+
+/** Agents report on their databases without an event. */
+const SCANS_MS = 3_000;
 
 const AGES = [["", "any"], ["60", "over 1 min"], ["600", "over 10 min"], ["3600", "over 1 h"], ["86400", "over 1 d"]];
-const STATES = [["", "all"], ...Object.entries(OUTCOMES).map(([value, { text }]) => [value, text])];
+const STATES = [
+    ["", "all"], ["COMMITTED", "Committing"], ["ABORTED", "Rolling back"], ["PENDING", "In doubt"], ["FORGOTTEN", "Needs an operator"],
+];
 
-export const outcome = (tx) => state(OUTCOMES[tx.outcome] ?? { level: "off", text: tx.outcome }, why(tx));
+export const outcome = (tx) => state(TRANSACTION_STATES[tx.state] ?? { level: "off", text: tx.state }, tx.summary);
 
 export const transactions = {
     title: "Transactions",
-    topics: ["transactions"],
+    topics: ["transactions", "resources"],
+    every: SCANS_MS,
+    load: () => get("transactions", { limit: 1 }),
     list: (route) => ({
         path: "transactions",
         field: "transactions",
@@ -28,7 +35,7 @@ export const transactions = {
         keep: (tx) => !route.query.age || (tx.since && now() - Date.parse(tx.since) > route.query.age * 1000),
         columns: [
             { name: "Transaction", at: "main", width: "minmax(9rem, 2fr)", cell: (tx) => h("span", { title: tx.tx }, shortId(tx.tx)) },
-            { name: "State", at: "side", width: "8.5rem", cell: outcome },
+            { name: "State", at: "side", width: "10.5rem", cell: outcome },
             { name: "Since", at: "end", width: "5rem", cell: (tx) => since(tx.since) },
             { name: "Application", at: "meta", width: "minmax(6rem, 1.5fr)", cell: (tx) => tx.owner.name ?? "unknown" },
             { name: "Unfinished", width: "6.5rem", cell: (tx) => `${tx.unfinished} of ${tx.branches}` },
@@ -36,11 +43,12 @@ export const transactions = {
         ],
         none: () => (Object.values(route.query).some(Boolean)
             ? "No unfinished transaction matches these filters."
-            : "No transaction is unfinished."),
+            : "The group knows of no unfinished transaction."),
     }),
-    view: ({ route, rows }) => [
+    view: ({ route, rows, data }) => [
         heading("Transactions", null, h("p", { class: "none" },
             "Decided or prepared, and not finished in every database. Active transactions are known only to their applications.")),
+        data.warning && h("p", { class: "trouble" }, icon("warn"), h("span", {}, h("b", {}, "This list may be incomplete. "), data.warning)),
         search(),
         filters(route, [
             { name: "state", label: "State", options: STATES },
@@ -69,21 +77,24 @@ export const databaseLinks = (names) => names.map((name, place) => [place > 0 &&
 export const transaction = {
     title: (id) => `Transaction ${shortId(id)}`,
     topics: ["transactions", "incidents"],
+    every: SCANS_MS,
     load: (id) => get(`transactions/${part(id)}`),
-    view: ({ data: tx, act }) => [
-        heading(`Transaction ${shortId(tx.tx)}`, outcome(tx), h("p", {}, why(tx))),
+    view: ({ data: tx, route, act }) => [
+        // Without its group, the short name of an unknown id could be that of another transaction.
+        heading(`Transaction ${tx.state === "UNKNOWN" ? route.id : shortId(tx.tx)}`, outcome(tx), h("p", {}, tx.summary)),
         decisions(tx, act),
         facts([
             ["Since", tx.since && ago(tx.since)],
-            ["Application", `${tx.owner.name ?? "unknown application"}, ${tx.owner.alive ? "running" : "ended"}`],
+            ["Application", tx.owner.name && `${tx.owner.name}, ${tx.owner.alive ? "running" : "ended"}`],
             ["Databases", tx.databases.length > 0 ? databaseLinks(tx.databases) : null],
             ["Joined by", tx.joined.map((one) => one.name ?? one.session).join(", ")],
-            ["Unfinished", `${tx.unfinished} of ${count(tx.branches, "branch", "branches")}`],
+            ["Unfinished", tx.branches > 0 ? `${tx.unfinished} of ${count(tx.branches, "branch", "branches")}` : null],
+            ["Not scanned", tx.unscanned.length > 0 ? databaseLinks(tx.unscanned.map(({ resource }) => resource)) : null],
             ["Id", h("code", {}, tx.tx)],
         ]),
         tx.incidents.filter((one) => !one.closing).map((one) => h("p", { key: one.incident },
             link(to.one("incidents", one.incident), `Incident ${one.incident}`), ` is open: ${one.summary}.`)),
-        section("What happened", h("ol", { class: "line" }, story(tx).map(step))),
+        story(tx).length > 0 && section("What happened", h("ol", { class: "line" }, story(tx).map(step))),
     ],
 };
 
@@ -91,7 +102,8 @@ const LEVELS = { INCIDENT_OPENED: "bad", SESSION_ENDED: "warn", TOO_LATE: "warn"
 
 /** What the group remembers, and what is left to be done. */
 function story(tx) {
-    const told = tx.timeline.map(({ at, event, words }) => ({ at, level: LEVELS[event] ?? "ok", title: sentence(words) }));
+    const told = tx.timeline.map(({ at, event, by, resource, words }) =>
+        ({ at, level: LEVELS[event] ?? "ok", title: sentence(words, by, resource) }));
     return [...told, end(tx)].filter(Boolean);
 }
 
@@ -110,25 +122,19 @@ function end(tx) {
                 branch.witness && h("small", {}, ` commit marker ${branch.witness}`)))),
         };
     }
-    const decided = tx.outcome === "COMMITTED" || tx.outcome === "ABORTED";
-    const silent = tx.silent.length > 0 && ` No answer yet from ${some(tx.silent)}.`;
-    return decided
-        ? { level: "ok", title: h("b", {}, "Finished: the group knows of no unfinished branch.") }
-        : { level: "warn", title: [h("b", {}, "Not decided."), silent] };
+    return null;
 }
 
-/** What a person may decide: the group refuses the rest. */
 function decisions(tx, act) {
-    const open = tx.outcome === "FORGOTTEN" || tx.outcome === "PENDING";
-    return act && open && h("div", { class: "buttons" },
-        !(tx.outcome === "PENDING" && tx.owner.alive) && button("Commit…", () => act(resolve(tx, "commit"))),
-        button("Roll back…", () => act(resolve(tx, "rollback"))));
+    return act && tx.decisions.length > 0 && h("div", { class: "buttons" },
+        tx.decisions.includes("COMMIT") && button("Commit…", () => act(resolve(tx, "commit"))),
+        tx.decisions.includes("ABORT") && button("Roll back…", () => act(resolve(tx, "rollback"))));
 }
 
 export function resolve(tx, verb) {
     const done = verb === "commit" ? "committed" : "rolled back";
     return {
-        title: `${verb === "commit" ? "Commit" : "Roll back"} the transaction`,
+        title: `${verb === "commit" ? "Commit" : "Roll back"} transaction ${shortId(tx.tx)}`,
         verb: verb === "commit" ? "Commit" : "Roll back",
         effect: "Agents apply the decision in every database, also to branches that they find later.",
         final: true,

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -122,6 +123,63 @@ final class Browser implements AutoCloseable {
     /** Answers a question to the API in the node's place; with an empty body the node answers again. */
     void pretend(String path, String body) throws Exception {
         order("answer", "path", path, "body", body);
+    }
+
+    /** What a failing network cuts off. */
+    enum Cut {
+        NOTHING,
+        REQUESTS,
+        ANSWERS
+    }
+
+    /** @param path below that of the API, with the wildcard {@code **} */
+    void cut(String path, Cut what) throws Exception {
+        order(
+                "cut",
+                "path",
+                path,
+                "what",
+                what == Cut.NOTHING ? "" : what.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Asks the API with the page's login. Returns all values of the field in its answer, at any depth. */
+    List<String> ask(String path, String field) throws Exception {
+        return order("ask", "method", "GET", "path", path, "field", field);
+    }
+
+    /** Ends the session on the node, without the page's knowledge. */
+    void endSession() throws Exception {
+        order("ask", "method", "DELETE", "path", "session", "field", "");
+    }
+
+    void back() throws Exception {
+        order("back");
+    }
+
+    void reload() throws Exception {
+        order("reload");
+    }
+
+    String title() throws Exception {
+        return order("title").get(0);
+    }
+
+    /** Returns the distance of an element from the top of the window, in pixels. */
+    int top(String selector) throws Exception {
+        return Integer.parseInt(order("top", "selector", selector).get(0));
+    }
+
+    boolean isFocusVisible() throws Exception {
+        return Boolean.parseBoolean(order("focusIsVisible").get(0));
+    }
+
+    /** Returns the texts of those elements that are neither hidden nor cut off. */
+    List<String> wholeTexts(String selector) throws Exception {
+        return order("wholeTexts", "selector", selector);
+    }
+
+    void choose(String label, String option) throws Exception {
+        order("choose", "label", label, "text", option);
     }
 
     /** Waits until this text is on the page. */

@@ -191,8 +191,9 @@ class ConsoleIT {
         risks.notChecked(RiskKind.UNFORCED_COMMITS, longSubject, "no privilege");
         try {
             browser.see("1 refused", "undeclared-service", "Not checked");
+            browser.see(RiskKind.UNDECLARED_SERVICE.consequence(), RiskKind.UNDECLARED_SERVICE.remedy());
 
-            assertThat(browser.texts("td[data-name=Subject]")).contains(MARKUP, longSubject);
+            assertThat(browser.texts(".risks bdi")).contains(MARKUP, longSubject);
             assertThat(browser.count("img")).isZero();
             for (int width : List.of(1300, 820, 320)) {
                 browser.size(width, 800, "light");
@@ -213,7 +214,7 @@ class ConsoleIT {
         browser.click("link", MARKUP);
         browser.see("Holders", "exclusive");
         browser.click("button", "Force release");
-        browser.see("nemcon lock release '" + MARKUP + "' --force --reason");
+        browser.see("nemcon lock release '" + MARKUP + "' --force --token");
         browser.press("Escape");
         browser.open(console() + "#/locks/100%");
         browser.see("Lock 100%");
@@ -254,7 +255,7 @@ class ConsoleIT {
         browser.open(page + "#/transactions");
         browser.fill("Id of a transaction", tx.toString());
         browser.press("Enter");
-        browser.see("Transaction s3-3", "Forgotten");
+        browser.see("Transaction s3-3", "Needs an operator");
         assertThat(browser.overflow()).isZero();
         assertThat(commands.run("nemcon tx show s3-3")).isZero();
         assertThat(commands.said()).contains(tx.toString());
@@ -290,8 +291,14 @@ class ConsoleIT {
                     .isZero();
         }
 
-        browser.open(page + "#/databases/orders");
-        assertThat(runCommandOf("Remove the database", commands)).isOne();
+        String served = group.read(group.leader(), "api/v1/resources/orders");
+        browser.pretend("resources/orders", served.replaceFirst("\"activeAgent\":\\{[^}]*}", "\"activeAgent\":null"));
+        try {
+            browser.open(page + "#/databases/orders");
+            assertThat(runCommandOf("Remove the database", commands)).isOne();
+        } finally {
+            browser.pretend("resources/orders", "");
+        }
         assertThat(commands.said()).contains("would be refused: resource orders is in use");
         browser.open(page + "#/cluster");
         browser.see("Healthy");
@@ -674,7 +681,7 @@ class ConsoleIT {
     @Test
     void aListThatIsOldestFirstIsReadNoFurtherThanItsAgeFilterGoes() throws Exception {
         String row =
-                "{'tx':'%s','outcome':'COMMITTED','reason':'NONE','since':'%s','owner':{'name':'shop','alive':true},"
+                "{'tx':'%s','state':'COMMITTING','reason':'NONE','since':'%s','owner':{'name':'shop','alive':true},"
                         + "'branches':1,'unfinished':1,'resources':['orders']}";
         String rows = Stream.of("2020-01-01T00:00:00Z", "2020-01-02T00:00:00Z", "2999-01-01T00:00:00Z")
                 .map(since -> row.formatted(since, since))

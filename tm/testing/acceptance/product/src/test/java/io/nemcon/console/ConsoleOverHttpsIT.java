@@ -146,6 +146,21 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
         assertThat(browser.ask("services/cart", "id")).containsExactly("one");
     }
 
+    @Test
+    void aDialogClosesWithItsPageAndASingleNodeOffersNoChangeThatIsAlwaysRefused() throws Exception {
+        connect("first").locks().lock("left").lock();
+        open("cluster");
+        browser.see("Leader history");
+        assertThat(browser.texts("main button")).containsExactly("Add…");
+        open("locks/left");
+        begin("Force release", "it hangs");
+
+        browser.back();
+
+        browser.miss("Forcibly release");
+        assertThat(holdersAndWaitersOf("left")).containsExactly("first");
+    }
+
     // ---- transactions
 
     private void search(String id) throws Exception {
@@ -222,7 +237,7 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
             shop.userTransaction().commit();
         }
 
-        for (String id : List.of(committed, committed.substring(0, 52) + "4711", "s7-1", "0".repeat(55) + "1")) {
+        for (String id : List.of(committed, committed.substring(0, 52) + "4711", "s7-1", "12".repeat(28))) {
             search(id);
 
             browser.see(
@@ -246,6 +261,11 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
 
             browser.see("Active", "Begun by shop");
             assertThat(browser.texts(".line li")).anyMatch(step -> step.endsWith("eBilling joined it."));
+
+            search(tx.substring(0, 52) + "4711");
+
+            browser.see("Only its application knows");
+            assertThat(browser.texts("main button")).isEmpty();
         } finally {
             shop.userTransaction().rollback();
         }
