@@ -87,7 +87,7 @@ class CrashPointsTest {
             Map.entry("io.nemcon.agent.PrimaryWatch", Set.of("report")),
             // A step changes no transaction, and the matrix restores no database. The model counter.pml covers them.
             Map.entry("io.nemcon.agent.CounterRow", Set.of("stepAndReportLocked", "report")),
-            Map.entry("io.nemcon.agent.CommitsOfOthers", Set.of("countIfDue")),
+            Map.entry("io.nemcon.agent.CommitsOfOthers", Set.of("queryCounters")),
             Map.entry("io.nemcon.agent.CounterCheck", Set.of("queryCounters")),
             // It only reads the id of the group, and what it leaves in a database ends with its process.
             Map.entry("io.nemcon.agent.internal.SoleGroupCheck", Set.of("currentGroup")),
