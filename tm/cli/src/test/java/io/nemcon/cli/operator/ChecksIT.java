@@ -158,11 +158,13 @@ class ChecksIT {
                     "web 2 refused unforced-commits:orders?[2J?",
                     "shop 1 - not reported",
                     "mailer 1 - no risks found");
+            assertThat(said).contains(RiskKind.UNFORCED_COMMITS.consequence(), RiskKind.UNFORCED_COMMITS.remedy());
             assertThat(mailer.risks().list()).isEmpty();
             assertThat(run("status", "--check", "--output", "json")).isZero();
             assertThat(said)
                     .contains(
-                            "\"risks\":[{\"id\":\"unforced-commits\",\"subject\":\"orders?[2J?\",\"status\":\"refused\"}]")
+                            "\"risks\":[{\"id\":\"unforced-commits\",\"subject\":\"orders?[2J?\",\"status\":\"refused\",")
+                    .contains(RiskKind.UNFORCED_COMMITS.remedy())
                     .contains("\"risks\":null", "\"risks\":[]");
         }
     }
