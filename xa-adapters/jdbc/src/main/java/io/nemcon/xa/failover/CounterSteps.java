@@ -118,7 +118,8 @@ public final class CounterSteps implements CountedDatabase {
     private @Nullable Step stepOver(Connection connection, Counter wanted, boolean first, Predicate<CounterRows> guard)
             throws SQLException {
         RecentCommits.Snapshot uncounted = watch.commits.snapshot();
-        Step step = table.step(connection, watch.server(), wanted, first, rows -> {
+        String server = watch.server();
+        Step step = table.step(connection, server, wanted, first, rows -> {
             if (!guard.test(rows)) {
                 pool.checkAgain();
                 return false;
@@ -135,8 +136,19 @@ public final class CounterSteps implements CountedDatabase {
         watch.commits.markCounted(uncounted.through());
         CommitMarkers markers = watch.markers;
         return markers != null && uncounted.complete() && !uncounted.withRows().isEmpty()
-                ? new Step(step.counter(), step.durable(), other -> uncounted.isIn(other, markers))
+                ? new Step(
+                        step.counter(),
+                        step.durable(),
+                        other -> mayBeFailover(server, other, first) && uncounted.isIn(other, markers))
                 : step;
+    }
+
+    /**
+     * A step that its own server lacks was undone by a dump, which may have left the markers as they were. If the server
+     * does not tell which one it is, only the writer's previous step shows that it is no older dump.
+     */
+    private static boolean mayBeFailover(String serverOfStep, Connection other, boolean first) throws SQLException {
+        return serverOfStep.isEmpty() ? !first : !serverOfStep.equals(PrimaryServer.of(other));
     }
 
     private boolean hasMarkers(Connection connection, RecentCommits.Snapshot uncounted) throws SQLException {
