@@ -195,18 +195,27 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     private Savepoint savepoint(WorkGate.Work set) throws SQLException {
         gate.earlyEnd().keepConnection();
         gate.accept("SAVEPOINT"); // as if it were a statement, for whoever listens
-        return (Savepoint) Objects.requireNonNull(gate.run(true, set));
+        return (Savepoint) Objects.requireNonNull(gate.run(true, () -> {
+            gate.beforeSavepoint();
+            return set.run();
+        }));
     }
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
-        run(true, () -> target.rollback(savepoint));
+        run(true, () -> {
+            gate.beforeSavepoint();
+            target.rollback(savepoint);
+        });
         gate.rolledBackToSavepoint();
     }
 
     @Override
     public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-        run(true, () -> target.releaseSavepoint(savepoint));
+        run(true, () -> {
+            gate.beforeSavepoint();
+            target.releaseSavepoint(savepoint);
+        });
     }
 
     @Override

@@ -24,12 +24,17 @@ final class ReadOnlyMethods {
 
     private static final long NOT_WATCHED = -1;
 
+    private static final String IN_FAILED_TRANSACTION = "25P02";
+
     private final BranchId id;
     private final BranchContext context;
     private final WorkGate gate;
 
-    /** The count of {@link #WRITES} before a read-only method has first called something that may be a stored routine. */
+    /** The count of {@link #WRITES} before the first statement of a read-only method on MySQL. */
     private volatile long writesBefore = NOT_WATCHED;
+
+    /** The beginning of PostgreSQL's read-only subtransaction; null if none is open. */
+    private volatile @Nullable Savepoint writable;
 
     ReadOnlyMethods(BranchId id, BranchContext context, WorkGate gate) {
         this.id = id;
@@ -47,33 +52,51 @@ final class ReadOnlyMethods {
     Object run(@Nullable BranchSettings method, Connection connection, SqlText text, WorkGate.Work work)
             throws SQLException {
         boolean isReadOnly = method != null && method.readOnly();
-        if (!isReadOnly && !context.servesCalls() && writesBefore == NOT_WATCHED) {
+        if (!isReadOnly && !context.servesCalls() && writesBefore == NOT_WATCHED && writable == null) {
             return work.run();
         }
-        if (text.onlyReads() && (text.isEmpty() || text.isPlainRead())) {
+        if (text.onlyReads() && text.isEmpty()) {
             return work.run();
         }
         synchronized (this) {
             if (isReadOnly) {
-                return runReadOnly(connection, text, work);
+                beforeReadOnly(connection, text);
+            } else {
+                endReadOnly(connection);
             }
-            requireNoWrites(connection);
             return work.run();
         }
     }
 
-    private @Nullable Object runReadOnly(Connection connection, SqlText text, WorkGate.Work work) throws SQLException {
+    /** Called before a savepoint is set, released or rolled back to, so that none crosses the read-only subtransaction. */
+    synchronized void beforeSavepoint(Connection connection) throws SQLException {
+        Savepoint open = writable;
+        writable = null;
+        try {
+            if (open != null) {
+                connection.releaseSavepoint(open);
+            }
+        } catch (SQLException e) {
+            if (!IN_FAILED_TRANSACTION.equals(e.getSQLState())) { // Then only the rollback of an outer one can follow.
+                throw e;
+            }
+        }
+    }
+
+    /** Even a plain query may write, through a function that its view calls. */
+    private void beforeReadOnly(Connection connection, SqlText text) throws SQLException {
         String driver = connection.getMetaData().getDriverName();
         if (driver.equals("PostgreSQL JDBC Driver")) {
-            if (text.statements().stream().noneMatch(ReadOnlyMethods::controlsTransaction)) {
-                return inReadOnlySubtransaction(connection, work);
+            if (text.statements().stream().anyMatch(ReadOnlyMethods::controlsTransaction)) {
+                beforeSavepoint(connection);
+                refuseVisibleWrites(text);
+            } else if (writable == null) {
+                beginSubtransaction(connection);
             }
-            refuseVisibleWrites(text);
         } else if (driver.equals("MySQL Connector/J")) {
             refuseVisibleWrites(text);
             watchRoutines(connection, text);
         }
-        return work.run();
     }
 
     /** Such a statement would release the subtransaction, be released with it, or be refused in it. */
@@ -85,29 +108,11 @@ final class ReadOnlyMethods {
      * Lets the server decide, which also sees the writes of functions, and allows those to temporary tables. The release
      * makes the transaction writable again. After an error the transaction stays aborted, as after any other.
      */
-    private static @Nullable Object inReadOnlySubtransaction(Connection connection, WorkGate.Work work)
-            throws SQLException {
-        Savepoint writable = connection.setSavepoint();
+    private void beginSubtransaction(Connection connection) throws SQLException {
+        writable = connection.setSavepoint();
+        context.atEndOfMethod(id, () -> onEndOfMethod(connection));
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TRANSACTION READ ONLY");
-        }
-        Object result;
-        try {
-            result = work.run();
-        } catch (SQLException | RuntimeException failure) {
-            releaseAfter(failure, connection, writable);
-            throw failure;
-        }
-        connection.releaseSavepoint(writable);
-        return result;
-    }
-
-    /** An error of the driver alone, such as a missing parameter, has not aborted the transaction. */
-    private static void releaseAfter(Exception failure, Connection connection, Savepoint writable) {
-        try {
-            connection.releaseSavepoint(writable);
-        } catch (SQLException aborted) {
-            failure.addSuppressed(aborted);
         }
     }
 
@@ -123,19 +128,23 @@ final class ReadOnlyMethods {
     }
 
     private void onEndOfMethod(Connection connection) {
+        if (gate.running().isSealed()) {
+            return; // The branch has been rolled back, or has ended early because it has written nothing.
+        }
         try {
             gate.run(true, () -> {
-                requireNoWrites(connection);
+                endReadOnly(connection);
                 return null;
             });
         } catch (SQLException failed) {
-            context.setRollbackOnly("it is not known whether a read-only method has written", failed);
+            context.setRollbackOnly("the read-only mode of a method could not be ended", failed);
         }
     }
 
-    private synchronized void requireNoWrites(Connection connection) throws SQLException {
+    private synchronized void endReadOnly(Connection connection) throws SQLException {
+        beforeSavepoint(connection);
         if (writesBefore != NOT_WATCHED && countWrites(connection) != writesBefore) {
-            String why = "a read-only method has called a stored routine that writes";
+            String why = "a read-only method has written through a stored routine";
             context.setRollbackOnly(why, new SQLException(why, "25006"));
         }
         writesBefore = NOT_WATCHED;

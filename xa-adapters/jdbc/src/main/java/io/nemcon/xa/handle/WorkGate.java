@@ -232,6 +232,11 @@ public final class WorkGate {
         listener.unwrapped();
     }
 
+    /** Called inside of work that sets, releases or rolls back to a savepoint. */
+    void beforeSavepoint() throws SQLException {
+        readOnlyMethods.beforeSavepoint(unfiltered());
+    }
+
     void rolledBackToSavepoint() {
         if (setting != null) {
             setting.onRollbackToSavepoint();

@@ -216,6 +216,7 @@ class CalledServiceIT {
                 ContractCase.execute(
                         connection,
                         "create function deposit() returns int language sql as '" + WRITE + " returning id'");
+                ContractCase.execute(connection, "create view deposited as select deposit() as id");
             }
         }
         List<String> writes = isPostgres
@@ -223,6 +224,7 @@ class CalledServiceIT {
                         WRITE,
                         "with changed as (" + WRITE + " returning id) select id from changed",
                         "select deposit()",
+                        "select id from deposited",
                         "savepoint own; " + WRITE)
                 : List.of(WRITE, "with one as (select 1) " + WRITE);
         for (String write : writes) {
@@ -243,6 +245,9 @@ class CalledServiceIT {
         try (Connection connection = database.connect()) {
             ContractCase.execute(connection, "create procedure deposit() " + WRITE);
             ContractCase.execute(connection, "create procedure look() " + READ);
+            ContractCase.execute(
+                    connection, "create function paid() returns int deterministic begin " + WRITE + "; return 1; end");
+            ContractCase.execute(connection, "create view deposited as select paid() as id");
         }
         int before = committedBalance();
         Order reading = begin();
@@ -251,11 +256,13 @@ class CalledServiceIT {
         commit(reading);
         await().until(() -> committedBalance() == before + 1);
 
-        Order writing = begin();
-        callReadOnly(writing, "call deposit()");
+        for (String write : List.of("call deposit()", "select id from deposited")) {
+            Order writing = begin();
+            callReadOnly(writing, write);
 
-        assertThatThrownBy(() -> commit(writing)).isInstanceOf(RollbackException.class);
-        assertThat(committedBalance()).isEqualTo(before + 1);
+            assertThatThrownBy(() -> commit(writing)).as(write).isInstanceOf(RollbackException.class);
+            assertThat(committedBalance()).isEqualTo(before + 1);
+        }
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * All that a program may do differently with the starter. Each follows from running work in one transaction that would
- * have had several, or none. The manual's table is written from this one.
+ * have had several, or none, except for {@link #ROUTING} and {@link #SAVEPOINTS}, which are features. The manual's table is written from this one.
  */
 enum Difference {
     LATER_FAILURE(
