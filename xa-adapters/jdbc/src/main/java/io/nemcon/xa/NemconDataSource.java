@@ -191,7 +191,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         timeouts.set(borrowed, context.millisLeft());
         CoordinatedSetting further = timeouts.forCoordination(borrowed, context::millisLeft);
         WorkBranch branch = BranchStart.begin(database, id, context, borrowed);
-        if (branch instanceof TwoPhaseBranch limited) {
+        if (further != null && branch instanceof TwoPhaseBranch limited) {
             limited.setWhenCoordinated(further);
         }
         admission.observe(branch, id, borrowed.connection());

@@ -254,7 +254,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
                                 this.connection,
                                 decisions.newDecision(id.gtrid()),
                                 session))
-                .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits), false);
+                .on(session == null || lockWaits == null ? null : session.seenBy(lockWaits));
     }
 
     @Override

@@ -20,6 +20,9 @@ record Backend(int pid, long sinceNanos, @Nullable String transactionStart) {
     /** A role that the server sets for a login may not see that login's own sessions, nor end them. */
     private static final String AS_LOGIN = "SET LOCAL role TO 'none';";
 
+    /** Behind a pooler, a backend that has not been asked for. No row of the server's activity belongs to it. */
+    static final Backend UNKNOWN = new Backend(0, 0, "-infinity");
+
     /** Creates the backend of a direct connection. */
     Backend(int pid, long sinceNanos) {
         this(pid, sinceNanos, null);

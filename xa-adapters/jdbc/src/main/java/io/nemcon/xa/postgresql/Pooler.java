@@ -54,7 +54,7 @@ final class Pooler {
     static boolean showsBackend(Connection connection, Duration timeout) throws SQLException {
         connection.setAutoCommit(false);
         PostgresSession trial =
-                new PostgresSession(connection, timeout, new Start(null, ""), new VoteQueryCache(), false);
+                new PostgresSession(connection, timeout, new Start(null, "", false), new VoteQueryCache(), false);
         boolean visible = trial.backend().isVisible(connection);
         trial.reset();
         connection.setAutoCommit(true);
@@ -84,8 +84,9 @@ final class Pooler {
      *
      * @param run the value of {@link #RUN} for which the connection was admitted; null if it is not checked
      * @param settings statements that set something for the transaction, each after a semicolon
+     * @param late whether the backend is asked for only when the transaction turns out to be coordinated
      */
-    record Start(@Nullable String run, String settings) {
+    record Start(@Nullable String run, String settings, boolean late) {
 
         /**
          * Begins the transaction and returns its backend. The query runs in a transaction of its own, to which the
@@ -95,9 +96,17 @@ final class Pooler {
          * @param connection without auto-commit, and set up to send several statements as one message
          */
         Backend begin(Connection connection) throws SQLException {
+            return ask(connection, "statement_timestamp", ";ROLLBACK AND CHAIN" + settings);
+        }
+
+        /** Returns the backend of a transaction that the application's first statement has begun. */
+        Backend identify(Connection connection) throws SQLException {
+            return ask(connection, "transaction_timestamp", "");
+        }
+
+        private Backend ask(Connection connection, String clock, String then) throws SQLException {
             try (Statement statement = connection.createStatement()) {
-                statement.execute("select " + PID + ", pg_catalog.statement_timestamp()::text, " + RUN
-                        + ";ROLLBACK AND CHAIN" + settings);
+                statement.execute("select " + PID + ", pg_catalog." + clock + "()::text, " + RUN + then);
                 try (ResultSet row = statement.getResultSet()) {
                     row.next();
                     if (run != null && !run.equals(row.getString(3))) {

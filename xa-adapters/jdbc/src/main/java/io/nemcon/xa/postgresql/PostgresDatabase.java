@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
+import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.client.risk.RiskKind;
@@ -13,6 +14,8 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
 import io.nemcon.xa.failover.CommitMarkers;
+import io.nemcon.xa.handle.CoordinatedSetting;
+import io.nemcon.xa.handle.CoordinatedSetting.Need;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.internal.RepeatedChecks;
@@ -81,6 +84,9 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
 
     /** Null unless timeouts are set for each transaction, as they are behind a pooler. */
     private volatile @Nullable LocalTimeouts pooledTimeouts;
+
+    /** Whether a transaction has needed more than a commit, for example because it had a lock. */
+    private volatile boolean hasCoordinated;
 
     private final NewestCommit newestCommit = new NewestCommit();
 
@@ -251,6 +257,11 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
      * @param localSettings what to set for the transaction behind a pooler: see {@link Pooler.Start}
      */
     PostgresSession session(Connection connection, BranchContext context, String localSettings) throws SQLException {
+        return session(connection, context, localSettings, false);
+    }
+
+    private PostgresSession session(Connection connection, BranchContext context, String localSettings, boolean late)
+            throws SQLException {
         if (!isBehindPooler()) {
             return new PostgresSession(connection, settings.answerTimeout(), null, voteQueries, seesForeignWrites);
         }
@@ -263,14 +274,22 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
         return new PostgresSession(
                 connection,
                 settings.answerTimeout(),
-                new Pooler.Start(timelines.runOf(connection), all),
+                new Pooler.Start(timelines.runOf(connection), all, late && all.isEmpty()),
                 voteQueries,
                 seesForeignWrites);
     }
 
+    /** Whether its work is like that on a plain connection, so that neither the backend nor a restore matters to Nemcon. */
+    private boolean isPlain() {
+        return settings.isOnlyResource()
+                && settings.mode() != Mode.UNDO
+                && !settings.onePhaseWitness()
+                && !hasCoordinated;
+    }
+
     @Override
     public boolean hasServerChanged(Connection connection) throws SQLException {
-        if (!isBehindPooler()) {
+        if (!isBehindPooler() || isPlain()) {
             return false;
         }
         // A pooler waits for a server that is away. After an exception the connection leaves the pool.
@@ -283,10 +302,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
         try {
             beforeBranch();
             boolean captured = timelines.isWorkKept(connection.connection(), millis(settings.answerTimeout()));
-            PostgresSession session = session(connection.connection(), context, "");
+            // Setting a level begins the transaction, and a later question would take its snapshot before a lock is
+            // granted.
+            boolean late = isPlain() && context.isolationOf(id) == BranchSettings.DEFAULT_ISOLATION;
+            PostgresSession session = session(connection.connection(), context, "", late);
             PostgresWork work = new PostgresWork(session);
             long timeline = timelines.of(connection.connection());
             WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
+            if (session.backend().equals(Backend.UNKNOWN)) {
+                gate.setWhenCoordinated(new CoordinatedSetting(() -> onCoordinated(session), Need.COORDINATION));
+            }
             return withLockWaits(
                     session,
                     new TwoPhaseBranch(
@@ -313,9 +338,16 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
         }
     }
 
+    private void onCoordinated(PostgresSession session) throws SQLException {
+        hasCoordinated = true;
+        session.identifyBackend();
+    }
+
     TwoPhaseBranch withLockWaits(PostgresSession session, TwoPhaseBranch branch) {
-        Backend backend = session.backend();
-        return branch.on(new WaitingBranch.ServerConnection(lockWaits, backend.pid(), 0), backend.isShared());
+        return branch.on(
+                () -> new WaitingBranch.ServerConnection(
+                        lockWaits, session.backend().pid(), 0),
+                session.backend().isShared());
     }
 
     NewestCommit.OfBranch newestCommitOn(Connection pooled) throws SQLException {

@@ -156,8 +156,9 @@ final class PostgresInspector implements Inspector {
         public BranchStatus outcome() throws SQLException {
             if (xid == null) {
                 return BranchStatus.unknown(
-                        "COMMIT was not answered, backend " + backend.pid()
-                                + " is gone, and the outcome can't be looked up without its transaction id;"
+                        "COMMIT was not answered, "
+                                + (backend.equals(Backend.UNKNOWN) ? "" : "backend " + backend.pid() + " is gone, ")
+                                + "and the outcome can't be looked up without its transaction id;"
                                 + " onePhaseWitness(true) (one-phase-witness in Spring Boot) fetches that id before each commit, at the cost of one round trip");
             }
             Testimony status = server.status(xid);

@@ -77,8 +77,26 @@ final class PostgresSession implements Decisions.Work {
         this.modeOfWork = connection.getPreferQueryMode();
         this.savepointsOfWork = connection.getAutosave();
         if (pooled != null) {
-            beginIfPooled();
-            restoreSettings();
+            backend = Backend.UNKNOWN;
+            if (!pooled.late()) {
+                identifyBackend();
+            }
+        }
+    }
+
+    /** Asks for the backend behind a pooler, unless it is known. That begins the transaction, if nothing else has. */
+    void identifyBackend() throws SQLException {
+        Pooler.Start start = pooled;
+        if (start != null && backend.equals(Backend.UNKNOWN)) {
+            limitAnswers();
+            try {
+                backend = DriverCalls.answer(
+                        () -> state() == TransactionState.IDLE ? start.begin(connection) : start.identify(connection));
+            } finally {
+                if (!connection.isClosed()) {
+                    restoreSettings();
+                }
+            }
         }
     }
 
@@ -148,6 +166,7 @@ final class PostgresSession implements Decisions.Work {
      *     evaluated first, outside of the savepoint of {@link VoteQueryCache}.
      */
     Prepared prepare(String gid, String number, VoteQuery query, DeciderTag decider) throws SQLException {
+        identifyBackend();
         String end = "PREPARE TRANSACTION " + PostgresGid.quoted(gid);
         VoteQueryCache.Message message = new VoteQueryCache.Message(
                 number.equals(XID) ? "" : "select " + number + ";",
@@ -221,6 +240,7 @@ final class PostgresSession implements Decisions.Work {
      * @param number SQL expression that returns the transaction id
      */
     String decide(LastResourceDecision decision, String number, NewestCommit.OfBranch newest) throws SQLException {
+        identifyBackend();
         limitAnswers();
         String sql = number.equals(XID) && newest.expression().equals(NewestCommit.NO_POSITION)
                 ? DECIDE.computeIfAbsent(

@@ -56,7 +56,7 @@ final class PostgresWork implements WorkListener, ObservedWork {
     PostgresWork(PostgresSession session, Runnable settle) {
         this.session = session;
         this.settle = settle;
-        this.opened = session.backend().isShared(); // behind a pooler the transaction has begun already
+        this.opened = session.state() != TransactionState.IDLE; // Behind a pooler it may have begun already.
     }
 
     @Override

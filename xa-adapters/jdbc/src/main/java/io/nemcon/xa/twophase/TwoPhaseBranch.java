@@ -17,6 +17,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A branch whose work is done over JDBC, on a connection of a pool. Threads: see {@link BranchStateMachine}. */
@@ -28,8 +29,8 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
     private final BranchCommands database;
     private final BranchConnection connection;
 
-    /** Null if the database does not show its lock waits. Set before another thread knows the branch. */
-    private @Nullable ServerConnection serverConnection;
+    /** Gives null if the database does not show its lock waits. Set before another thread knows the branch. */
+    private Supplier<@Nullable ServerConnection> serverConnection = () -> null;
 
     private boolean behindPooler;
 
@@ -63,12 +64,17 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
         this.connection = connection;
     }
 
+    /** Makes the lock waits of a direct connection known. Returns this branch. */
+    public TwoPhaseBranch on(@Nullable ServerConnection known) {
+        return on(() -> known, false);
+    }
+
     /**
      * Makes its lock waits known. Returns this branch.
      *
      * @param pooled whether the server's connection passes to other clients when the branch is prepared or ended
      */
-    public TwoPhaseBranch on(@Nullable ServerConnection known, boolean pooled) {
+    public TwoPhaseBranch on(Supplier<@Nullable ServerConnection> known, boolean pooled) {
         serverConnection = known;
         behindPooler = pooled;
         return this;
@@ -108,7 +114,7 @@ public final class TwoPhaseBranch extends BranchStateMachine implements WorkBran
 
     @Override
     public @Nullable ServerConnection serverConnection() {
-        return behindPooler && gate.running().isSealed() ? null : serverConnection;
+        return behindPooler && gate.running().isSealed() ? null : serverConnection.get();
     }
 
     @Override

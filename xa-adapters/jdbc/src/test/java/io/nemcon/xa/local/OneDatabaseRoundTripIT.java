@@ -2,6 +2,7 @@ package io.nemcon.xa.local;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.branch.BranchSettings;
+import io.nemcon.fixtures.database.PgBouncer;
 import io.nemcon.fixtures.proxy.FaultProxy;
 import io.nemcon.fixtures.proxy.RequestCounter;
 import io.nemcon.xa.NemconDataSource;
@@ -11,6 +12,7 @@ import io.nemcon.xa.testkit.FakeRegistrar;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.TestMariaDb;
 import io.nemcon.xa.testkit.TestMySql;
+import io.nemcon.xa.testkit.TestPgBouncer;
 import io.nemcon.xa.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -88,10 +90,23 @@ class OneDatabaseRoundTripIT {
     @Parameter
     private Setup setup;
 
+    private int extraMax;
+
     @Test
     void postgresql() throws Exception {
         TestPostgres.resetDatabase(DATABASE);
         compare(TestPostgres.port(), port -> TestPostgres.ownerUrl(DATABASE, port));
+    }
+
+    @Test
+    void postgresqlBehindPgBouncer() throws Exception {
+        TestPostgres.resetDatabase(DATABASE);
+        if (!setup.name().startsWith("ONLY_DATABASE")) {
+            extraMax = 4; // Beside other databases, each of the two pieces of work first has to know its server.
+        }
+        try (PgBouncer pooler = TestPgBouncer.start(TestPostgres.server(), PgBouncer.PoolMode.TRANSACTION)) {
+            compare(pooler.port(), port -> TestPostgres.ownerUrl(DATABASE, port) + "&prepareThreshold=0");
+        }
     }
 
     @Test
@@ -128,7 +143,7 @@ class OneDatabaseRoundTripIT {
                         int plain = fewest(requests, work -> runPlainly(pool, work), first, second);
                         all.assertThat(fewest(requests, work -> run(source, work), first, second))
                                 .as("%s, then %s", first, second)
-                                .isBetween(2, plain);
+                                .isBetween(2, plain + extraMax);
                     }
                 }
                 all.assertAll();

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.Shipping;
 import io.nemcon.client.branch.Branch;
 import io.nemcon.client.branch.OnePhaseEnd;
+import io.nemcon.client.internal.WaitingBranch;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.fixtures.database.PgBouncer;
@@ -153,6 +155,40 @@ class BehindPgBouncerIT extends PostgresTest {
             other.commit();
             assertThat(balance(1)).isEqualTo("100");
             assertThat(balance(2)).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void anOnlyDatabaseLearnsItsBackendWhenATransactionNeedsTheCoordinator() throws Exception {
+        startPooler();
+        NemconDataSource orders = open(builderBehindPooler(Mode.TWO_PHASE).onlyResource(true));
+        var transaction = withdrawTen(orders);
+        Branch branch = transaction.branch("orders");
+
+        branch.onCoordinated();
+
+        assertThat(requireNonNull(((WaitingBranch) branch).serverConnection()).id())
+                .hasToString(query(orders, "select pg_backend_pid()"));
+        transactions.commit();
+        assertThat(balance(1)).isEqualTo("90");
+    }
+
+    @Test
+    void anOnlyDatabaseEndsItsBackendBeforeItJudgesAnUnansweredPrepare() throws Exception {
+        startPooler();
+        try (FaultProxy proxy = FaultProxy.start(pooler.port())) {
+            NemconDataSource orders = open(builderBehindPooler(Mode.TWO_PHASE)
+                    .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
+                    .onlyResource(true)
+                    .answerTimeout(Duration.ofSeconds(1)));
+            Branch branch = endWorkAndGetBranch(withdrawTen(orders));
+            proxy.strike("PREPARE TRANSACTION", Fault.HOLD);
+
+            assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
+
+            TestPostgres.execute(url, "select 1 from account where id = 1 for update nowait");
+            branch.release();
+            assertThat(balance(1)).isEqualTo("100");
         }
     }
 

@@ -132,7 +132,7 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(
                             id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
-                    .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null, false);
+                    .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null);
         } catch (SQLException e) {
             borrowed.discard();
             throw e;

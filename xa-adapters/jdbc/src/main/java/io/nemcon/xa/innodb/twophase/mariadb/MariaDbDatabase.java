@@ -110,7 +110,7 @@ public final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Own
                     tableMaker,
                     owners.hasBinaryLog(connection),
                     kept == null ? null : keeping.reports());
-            return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits), false);
+            return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits));
         } catch (SQLException e) {
             borrowed.discard();
             throw e;

@@ -147,7 +147,7 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
             work.bindToSession(borrowed.connection());
             WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
             return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
-                    .on(direct ? owner.seenBy(lockWaits) : null, false);
+                    .on(direct ? owner.seenBy(lockWaits) : null);
         } catch (SQLException e) {
             borrowed.discard();
             throw e;
