@@ -7,6 +7,7 @@ import io.nemcon.admin.group.Operator;
 import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.server.registry.InstanceDetails;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -17,7 +18,7 @@ import java.util.List;
 public record InstanceRemoval(boolean dryRun, String refusal, InstanceKey key) {
 
     /**
-     * @param sinceMs the time of its registration as the operator has seen it; 0 if that is not known
+     * @param sinceMs the time of its registration as the operator has seen it; 0 is accepted only in a dry run
      * @throws AskFailedException also if there is no such instance
      */
     public static InstanceRemoval run(
@@ -28,11 +29,15 @@ public record InstanceRemoval(boolean dryRun, String refusal, InstanceKey key) {
         if (found.isEmpty()) {
             throw AskFailedException.missing("there is no instance " + key + ": '" + lookup + "' lists the ids");
         }
-        if (sinceMs != 0 && sinceMs != found.get(0).registeredMs()) {
-            return new InstanceRemoval(dryRun, "instance " + key + " has registered again since you looked", key);
+        long registeredMs = found.getFirst().registeredMs();
+        if (sinceMs != registeredMs && (sinceMs != 0 || !dryRun)) {
+            String refusal = sinceMs == 0
+                    ? " may register again, so name the registration to remove: give 'since' as "
+                            + Instant.ofEpochMilli(registeredMs)
+                    : " has registered again since you looked";
+            return new InstanceRemoval(dryRun, "instance " + key + refusal, key);
         }
-        OperatorCommand removal =
-                new OperatorCommand.RemoveInstance(key, found.get(0).registeredMs());
+        OperatorCommand removal = new OperatorCommand.RemoveInstance(key, registeredMs);
         return new InstanceRemoval(
                 dryRun, client.refusalOf(operator.asks(removal), dryRun, "instance " + key, lookup), key);
     }

@@ -110,10 +110,9 @@ public record Loss(
                 .toList();
     }
 
-    /** Whether it has incidents about lost or held branches beside those with these numbers. */
-    public boolean hasOtherIncidentsThan(List<String> seen) {
-        return Stream.concat(lostBranches.stream(), held.stream())
-                .anyMatch(one -> !seen.contains(String.valueOf(one.incident())));
+    /** Returns the incidents about its lost and held branches. */
+    public Stream<IncidentInfo> branches() {
+        return Stream.concat(lostBranches.stream(), held.stream());
     }
 
     /** Says from when commits are missing, and where their other parts may be. */

@@ -47,7 +47,9 @@ public record Resumption(boolean dryRun, String refusal, List<Long> closed) {
     }
 
     /**
-     * @param losses as the operator has seen them. Later incidents stay open
+     * @param losses as they are now. Later incidents stay open
+     * @param seen the numbers of the incidents about lost and held branches that the operator has seen. Only a dry run may
+     *     leave them out
      * @param decisions about held transactions, if several databases were restored
      * @throws IllegalArgumentException if these contradict each other; then nothing was sent
      */
@@ -55,6 +57,7 @@ public record Resumption(boolean dryRun, String refusal, List<Long> closed) {
             GroupClient client,
             Operator operator,
             List<Loss> losses,
+            List<String> seen,
             RestoreScope scope,
             Map<Gtrid, Decision> decisions,
             boolean dryRun)
@@ -64,6 +67,14 @@ public record Resumption(boolean dryRun, String refusal, List<Long> closed) {
         List<Loss> open = losses.stream()
                 .filter(loss -> loss.incident().closing() == null)
                 .toList();
+        List<String> branches = branchesOf(open);
+        if (!seen.containsAll(branches) && !(dryRun && seen.isEmpty())) {
+            return new Resumption(
+                    dryRun,
+                    "the loss has branches that you have not named; look at them, and give 'seen' as "
+                            + String.join(",", branches),
+                    List.of());
+        }
         String refusal = sender.send(open.stream()
                 .filter(loss -> loss.incident().suspends())
                 .map(loss -> new OperatorCommand.DeclareRestore(loss.incident().incident(), scope)));
@@ -85,6 +96,14 @@ public record Resumption(boolean dryRun, String refusal, List<Long> closed) {
             refusal = sender.send(closed.stream().map(OperatorCommand.CloseIncident::new));
         }
         return new Resumption(dryRun, refusal, refusal.isEmpty() ? closed : List.of());
+    }
+
+    /** Returns the numbers of the incidents about the lost and held branches. */
+    public static List<String> branchesOf(List<Loss> losses) {
+        return losses.stream()
+                .flatMap(Loss::branches)
+                .map(branch -> String.valueOf(branch.incident()))
+                .toList();
     }
 
     private static Set<Gtrid> undecided(List<Loss> losses, RestoreScope scope, Map<Gtrid, Decision> decisions) {

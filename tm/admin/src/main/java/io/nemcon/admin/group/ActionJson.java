@@ -63,7 +63,7 @@ public final class ActionJson {
             boolean settled,
 
             @Doc(
-                    "The sum of its unfinished branches and open incidents as you have seen it. Refused if it has changed.")
+                    "The sum of its unfinished branches and open incidents as you have seen it. Required to settle any, except in a dry run.")
             @Optional
             String left,
 
@@ -72,7 +72,7 @@ public final class ActionJson {
     public record InstanceRequest(
             @Doc("The id of the instance.") String id,
 
-            @Doc("Its field 'since' as you have seen it. Refused if it has registered again.") @Optional
+            @Doc("Its field 'since' as you have seen it. Only a dry run may leave it out.") @Optional
             String since,
 
             @Inline Request request) {}
@@ -85,7 +85,9 @@ public final class ActionJson {
     public record TransferRequest(
             @Doc("host:port") @Optional String node,
 
-            @Doc("The leader as you have seen it. Refused if another node leads.") @Optional
+            @Doc(
+                    "The leader as you have seen it. Refused if another node leads. Required without 'node', except in a dry run.")
+            @Optional
             String from,
 
             @Inline Request request) {}

@@ -19,7 +19,8 @@ public record LeaderAction(
         @Nullable String missed) {
 
     /**
-     * @param seen the leader as the operator has seen it; null if that is not known
+     * @param seen the leader as the operator has seen it; null is accepted only in a dry run, or with a new
+     *     leader, because then a repetition changes nothing
      * @param wanted the new leader; null for any voter that answers
      */
     public static LeaderAction run(
@@ -29,11 +30,8 @@ public record LeaderAction(
             @Nullable WireEndpoint wanted,
             boolean dryRun)
             throws AskFailedException, InterruptedException {
-        WireEndpoint now =
-                seen == null ? null : client.members(MemberRequest.list()).leader();
-        if (now != null && !now.equals(seen)) {
-            throw new AskFailedException(
-                    ExitCodes.FAILED, "the leader has changed since you looked: it is " + now + ", not " + seen);
+        if (seen != null || (wanted == null && !dryRun)) {
+            requireLeader(client.members(MemberRequest.list()).leader(), seen);
         }
         MemberList before = client.members(
                 new MemberRequest(MemberRequest.Verb.TRANSFER, wanted, dryRun, operator.who(), operator.why()));
@@ -47,6 +45,17 @@ public record LeaderAction(
         boolean done = wanted == null ? !leader.equals(before.leader()) : leader.equals(wanted);
         String missed = wanted == null ? "the other voter" : wanted.toString();
         return new LeaderAction(false, true, before.leader(), leader, done ? null : missed);
+    }
+
+    private static void requireLeader(WireEndpoint now, @Nullable WireEndpoint seen) throws AskFailedException {
+        if (!now.equals(seen)) {
+            throw new AskFailedException(
+                    ExitCodes.FAILED,
+                    seen == null
+                            ? "name the new leader, or the node that is to give up the leadership: give 'from' as "
+                                    + now
+                            : "the leader has changed since you looked: it is " + now + ", not " + seen);
+        }
     }
 
     public ActionJson.LeaderChanged json() {

@@ -18,7 +18,8 @@ public record RemoveAction(boolean dryRun, String refusal, ResourceRow before) {
      * Fails if there is no such resource.
      *
      * @param settled whether a person has settled what is left there
-     * @param left the unfinished branches and open incidents that the operator has seen; null if that is not known
+     * @param left the unfinished branches and open incidents that the operator has seen. Only a dry run may
+     *     settle some without that number
      */
     public static RemoveAction run(
             GroupClient client,
@@ -30,7 +31,7 @@ public record RemoveAction(boolean dryRun, String refusal, ResourceRow before) {
             throws AskFailedException, InterruptedException {
         Command.FromOperator command = operator.asks(new OperatorCommand.RemoveResource(resource, settled));
         ResourceRow before = Lookups.resource(client, resource);
-        long leftNow = (long) before.unfinished() + before.incidentsOpen();
+        long leftNow = leftIn(before);
         if (left != null && left != leftNow) {
             return new RemoveAction(
                     dryRun,
@@ -39,8 +40,20 @@ public record RemoveAction(boolean dryRun, String refusal, ResourceRow before) {
                             + leftNow + ", not " + left,
                     before);
         }
+        if (left == null && settled && leftNow > 0 && !dryRun) {
+            return new RemoveAction(
+                    false,
+                    "resource " + resource
+                            + " has unfinished branches or open incidents; look at them, and give 'left' as " + leftNow,
+                    before);
+        }
         String refusal = client.refusalOf(command, dryRun, "resource " + resource, "nemcon resource show " + resource);
         return new RemoveAction(dryRun, refusal, before);
+    }
+
+    /** Returns the number of its unfinished branches and open incidents. */
+    public static long leftIn(ResourceRow resource) {
+        return (long) resource.unfinished() + resource.incidentsOpen();
     }
 
     public ActionJson.Removed json() {

@@ -158,7 +158,7 @@ public final class NodeRules {
                                 + (leads ? "Commits and locks may wait for them, and the" : "The")
                                 + " node stops if a write takes a minute.",
                         leads
-                                ? "Check its disk, and run 'nemcon transfer-leader' if there is another voter"
+                                ? "Check its disk, and use 'nemcon transfer-leader' if there is another voter"
                                 : "Check its disk, and what else uses it");
             case CREDENTIALS_REJECTED ->
                 problem(

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  nemcon incident resume 7 --only-this-database --reason \"failover\"",
-            "  nemcon incident resume 7 9 --several-databases --commit s12-345 --reason \"back to 09:30\""
+            "  nemcon incident resume 7 9 --several-databases --seen 8 --commit s12-345 --reason \"back to 09:30\""
         })
 final class IncidentResumeCommand extends LedgerTask {
 
@@ -73,6 +73,14 @@ final class IncidentResumeCommand extends LedgerTask {
     @Option(names = "--rollback", split = ",", paramLabel = "TX", description = "Held transactions to roll back.")
     private List<String> rollback = new ArrayList<>();
 
+    @Option(
+            names = "--seen",
+            split = ",",
+            paramLabel = "INCIDENT",
+            description =
+                    "The incidents of the lost and held branches that you have seen. Refused if there are others.")
+    private List<String> seen = new ArrayList<>();
+
     @Mixin
     private Person person = new Person();
 
@@ -94,10 +102,16 @@ final class IncidentResumeCommand extends LedgerTask {
         out.flush();
         Console terminal = isJson() ? null : System.console();
         RestoreScope restored = scope == null ? askScope(terminal, losses) : scope.chosen();
+        if (terminal != null && seen.isEmpty() && !dryRun) {
+            seen = Resumption.branchesOf(losses);
+            if (!seen.isEmpty() && !ask(terminal, "Work goes on in spite of the branches above.", "resume", "stop")) {
+                throw stopped();
+            }
+        }
         if (terminal != null && restored == RestoreScope.SEVERAL_DATABASES && !dryRun) {
             askDecisions(client, terminal, losses, decisions);
         }
-        Resumption done = Resumption.run(client, person.operator(), losses, restored, decisions, dryRun);
+        Resumption done = Resumption.run(client, person.operator(), losses, seen, restored, decisions, dryRun);
         if (!done.refusal().isEmpty()) {
             say((dryRun ? "would be refused: " : "refused: ") + done.refusal());
             return ExitCodes.FAILED;
@@ -178,13 +192,17 @@ final class IncidentResumeCommand extends LedgerTask {
         }
     }
 
+    private static AskFailedException stopped() {
+        return new AskFailedException(ExitCodes.USAGE, "stopped; the incident stays open");
+    }
+
     /** Returns whether the answer is the first word. */
     private static boolean ask(Console terminal, String question, String first, String second)
             throws AskFailedException {
         String line = terminal.readLine("%s%nType '%s' or '%s', or nothing to stop: ", question, first, second);
         String answer = line == null ? "" : line.strip();
         if (answer.isEmpty()) {
-            throw new AskFailedException(ExitCodes.USAGE, "stopped without an answer; the incident stays open");
+            throw stopped();
         }
         return answer.equals(first) || (!answer.equals(second) && ask(terminal, question, first, second));
     }

@@ -57,6 +57,9 @@ final class IncidentText {
     }
 
     static void printHeld(IncidentInfo held, Details out) {
-        out.line("held", "tx " + Advice.tx(held) + ": " + held.evidence().substring(IncidentInfo.HELD.length()));
+        out.line(
+                "held",
+                "tx " + Advice.tx(held) + " (incident " + held.incident() + "): "
+                        + held.evidence().substring(IncidentInfo.HELD.length()));
     }
 }

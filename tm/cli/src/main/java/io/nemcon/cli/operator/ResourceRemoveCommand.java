@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.Answer.ResourceRow;
 import io.nemcon.core.text.Plurals;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,7 +68,9 @@ final class ResourceRemoveCommand extends LedgerTask {
     @Option(
             names = "--left",
             paramLabel = "NUMBER",
-            description = "Refuse unless its unfinished branches and open incidents still add up to this number.")
+            description =
+                    "The number of unfinished branches and open incidents that you have settled. Refused if there are"
+                            + " more or fewer. Required with --settled, except with --all or --dry-run.")
     private @Nullable Long left;
 
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
@@ -80,33 +83,32 @@ final class ResourceRemoveCommand extends LedgerTask {
             throw new IllegalArgumentException("name one resource, or give --all");
         }
         if (resource != null) {
-            return remove(client, new ResourceName(resource), out);
+            return remove(client, new ResourceName(resource), left, out);
         }
-        List<ResourceName> names = Listings.allResources(client).stream()
-                .map(ResourceRow::resource)
-                .toList();
-        for (ResourceName name : names) { // If one is refused, none is removed.
-            String refusal = RemoveAction.run(client, person.operator(), name, settled, left, true)
-                    .refusal();
-            if (!refusal.isEmpty()) {
-                say((dryRun ? "would be refused: " : "refused: ") + refusal);
+        List<RemoveAction> rehearsals = new ArrayList<>();
+        for (ResourceRow row : Listings.allResources(client)) { // If one is refused, none is removed.
+            RemoveAction rehearsal = RemoveAction.run(client, person.operator(), row.resource(), settled, left, true);
+            if (!rehearsal.refusal().isEmpty()) {
+                say((dryRun ? "would be refused: " : "refused: ") + rehearsal.refusal());
                 return ExitCodes.FAILED;
             }
+            rehearsals.add(rehearsal);
         }
-        if (names.isEmpty()) {
+        if (rehearsals.isEmpty()) {
             say("there is no resource to remove");
         }
-        for (ResourceName name : names) {
-            if (remove(client, name, out) != ExitCodes.DONE) {
+        for (RemoveAction rehearsal : rehearsals) {
+            ResourceRow seen = rehearsal.before();
+            if (remove(client, seen.resource(), RemoveAction.leftIn(seen), out) != ExitCodes.DONE) {
                 return ExitCodes.FAILED;
             }
         }
         return ExitCodes.DONE;
     }
 
-    private int remove(GroupClient client, ResourceName name, PrintWriter out)
+    private int remove(GroupClient client, ResourceName name, @Nullable Long seen, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
-        RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, left, dryRun);
+        RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, seen, dryRun);
         String refusal = remove.refusal();
         if (isJson()) {
             out.println(JsonText.of(remove.json()));
@@ -124,7 +126,7 @@ final class ResourceRemoveCommand extends LedgerTask {
     private void print(ResourceRow before, Details out) {
         out.line("resource", before.resource().value());
         out.line(dryRun ? "would be" : "is", "removed; the group no longer keeps transaction outcomes for it");
-        if (before.unfinished() + before.incidentsOpen() > 0) {
+        if (RemoveAction.leftIn(before) > 0) {
             out.line(
                     "settled",
                     Plurals.count(before.unfinished(), "branch counts", "branches count") + " as finished, "

@@ -43,7 +43,7 @@ final class ServiceRemoveCommand extends GroupTask {
             names = "--since",
             paramLabel = "TIME",
             description =
-                    "Refuse unless it has been registered since this time, which 'nemcon service show --output json' prints.")
+                    "When it has registered, as 'nemcon service show --output json' prints it. Required, except with --dry-run.")
     private Instant since = Instant.EPOCH;
 
     @Mixin

@@ -33,7 +33,10 @@ public final class TransferLeaderCommand extends GroupTask {
     @Option(names = "--to", paramLabel = "HOST:PORT", description = "The new leader (default: any voter that answers).")
     private String to = "";
 
-    @Option(names = "--from", paramLabel = "HOST:PORT", description = "Refuse unless this node is still the leader.")
+    @Option(
+            names = "--from",
+            paramLabel = "HOST:PORT",
+            description = "The present leader. Refused if another node leads. Required without --to.")
     private String from = "";
 
     @Option(names = "--dry-run", description = "Change nothing; only say whether it would be tried.")

@@ -94,6 +94,10 @@ class OperatorCommandsTest {
         assertThat(out).contains("3 instances", "cart/10.0.0.2:80  DOWN  at 10.0.0.2:80");
 
         assertThat(run("service", "remove", "cart", "10.0.0.2:80", "--reason", "its host is gone"))
+                .as("it could remove a later registration")
+                .isEqualTo(1);
+        String since = err.strip().replaceFirst(".*'since' as ", "");
+        assertThat(run("service", "remove", "cart", "10.0.0.2:80", "--since", since, "--reason", "its host is gone"))
                 .isZero();
         assertThat(run("service", "show", "cart")).isZero();
         assertThat(out).contains("PROTOCOL", "CREDENTIAL", "nemcon").doesNotContain("10.0.0.2:80");
@@ -280,7 +284,13 @@ class OperatorCommandsTest {
         assertThat(run("incident", "resume", loss, "--only-this-database", "--dry-run", "--reason", WHY))
                 .isZero();
         assertThat(out).contains("would close " + lost + ", " + loss);
-        assertThat(run("incident", "resume", loss, "--several-databases", "--reason", WHY))
+        String seen = lost + "," + heldIncident;
+        assertThat(run("incident", "resume", loss, "--only-this-database", "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(err).contains("branches that you have not named", seen);
+        assertThat(run("incident", "resume", loss, "--only-this-database", "--seen", "" + lost, "--reason", WHY))
+                .isEqualTo(1);
+        assertThat(run("incident", "resume", loss, "--several-databases", "--seen", seen, "--reason", WHY))
                 .isEqualTo(1);
         assertThat(err).contains("1 held transaction has to be committed or rolled back first");
 
@@ -289,6 +299,8 @@ class OperatorCommandsTest {
                         "resume",
                         loss,
                         "--several-databases",
+                        "--seen",
+                        seen,
                         "--rollback",
                         held.toString(),
                         "--reason",
@@ -430,7 +442,20 @@ class OperatorCommandsTest {
                 .isZero();
         assertThat(out).contains("would be    removed", "1 branch counts as finished");
         assertThat(run("resource", "show", "orders")).isZero();
-        assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled", "--output", "json"))
+        assertThat(run("resource", "remove", "orders", "--reason", "merged", "--settled"))
+                .isEqualTo(1);
+        assertThat(err).contains("give 'left' as 1");
+        assertThat(run(
+                        "resource",
+                        "remove",
+                        "orders",
+                        "--reason",
+                        "merged",
+                        "--settled",
+                        "--left",
+                        "1",
+                        "--output",
+                        "json"))
                 .isZero();
         assertThat(out)
                 .startsWith(

@@ -98,14 +98,11 @@ final class ApiActions {
             throws AskFailedException, IOException, InterruptedException {
         RestoreScope scope = oneOf(SCOPES, ask, "scope");
         List<Loss> losses = Resumption.lossesOf(client, List.of(ask.nameAsNumber()));
-        if (ask.has("seen") && losses.getFirst().hasOtherIncidentsThan(ask.list("seen"))) {
-            String refusal = "further lost or held branches have been found since you looked";
-            return answer(ask, refusal, new Resumption(ask.isDryRun(), refusal, List.of()).json());
-        }
         Resumption resumption = Resumption.run(
                 client,
                 ask.operator(),
                 losses,
+                ask.list("seen"),
                 scope,
                 TxId.decisions(client, ask.list("commit"), ask.list("rollback")),
                 ask.isDryRun());

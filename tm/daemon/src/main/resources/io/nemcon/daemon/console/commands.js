@@ -27,7 +27,7 @@ function about(words, subject, options) {
 export const commands = {
     resolve: (tx, verb) => `nemcon tx resolve ${tx} ${verb} ${REASON}`,
     restored: (incident, scope) => `nemcon incident restored ${incident} --${scope} ${REASON}`,
-    resume: (incident, { scope, commit, rollback }) => [`nemcon incident resume ${incident}`, scope && `--${scope}`,
+    resume: (incident, { scope, seen, commit, rollback }) => [`nemcon incident resume ${incident}`, scope && `--${scope}`, seen && `--seen ${seen}`,
         commit && `--commit ${commit}`, rollback && `--rollback ${rollback}`, REASON].filter(Boolean).join(" "),
     close: (incident) => `nemcon incident close ${incident} ${REASON}`,
     release: (lock, token) => about("nemcon lock release", lock, `--force --token ${token} ${REASON}`),

@@ -141,6 +141,8 @@ class ApiPageIT {
         assertThat(caller.status).isEqualTo(409);
         caller.post("/leader", "{'node':'" + self + "','why':'maintenance'}");
         assertThat(caller.status).as("it leads already").isEqualTo(200);
+        Object unnamed = caller.post("/leader", "{'why':'maintenance'}");
+        assertThat((String) ApiJson.at(unnamed, "error")).endsWith("give 'from' as " + self);
         caller.post("/leader", "{'from':'127.0.0.1:1','node':'" + self + "','why':'maintenance'}");
         assertThat(caller.status).as("the operator has seen another leader").isEqualTo(409);
     }

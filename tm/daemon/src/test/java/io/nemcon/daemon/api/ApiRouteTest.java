@@ -265,7 +265,7 @@ class ApiRouteTest {
 
         long lost = node.report(IncidentKind.LOST_BRANCH, node.committed(2) + "-cea6b13840ee1f1d00000000", "gone");
 
-        caller.post(incident + "/resume", "{'scope':'only-this-database','seen':''," + WHY + "}");
+        caller.post(incident + "/resume", "{'scope':'only-this-database'," + WHY + "}");
         assertThat(caller.status).as("a branch that the operator has not seen").isEqualTo(409);
         caller.post(incident + "/resume", "{'scope':'only-this-database','seen':'" + lost + "'," + WHY + "}");
 
@@ -322,8 +322,11 @@ class ApiRouteTest {
         caller.post("/services/cart/remove", "{'id':'10.0.0.1:80','dryRun':true}");
         assertThat(caller.get("/services/cart").toString()).contains("protocol=nemcon");
 
+        String refusal = ApiJson.at(caller.post("/services/cart/remove", "{'id':'10.0.0.1:80'," + WHY + "}"), "error");
+        assertThat(caller.status).as("it could remove a later registration").isEqualTo(409);
+        String since = refusal.replaceFirst(".*'since' as ", "");
         for (int status : List.of(200, 404)) {
-            caller.post("/services/cart/remove", "{'id':'10.0.0.1:80'," + WHY + "}");
+            caller.post("/services/cart/remove", "{'id':'10.0.0.1:80','since':'" + since + "'," + WHY + "}");
             assertThat(caller.status).isEqualTo(status);
         }
         assertThat(caller.get("/audit?what=service remove").toString()).contains("cart/10.0.0.1:80");

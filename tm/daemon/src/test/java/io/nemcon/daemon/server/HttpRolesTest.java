@@ -124,7 +124,10 @@ class HttpRolesTest {
 
     @Test
     void theAuditHasTheCredentialOfWhoeverHasLoggedIn() throws Exception {
-        send(request("operator", "POST", API + "/leader", "{\"who\":\"mallory\",\"why\":\"a test\"}"));
+        String status = send(request("reader", "GET", API + "/status", "")).body();
+        String from = status.replaceFirst("(?s).*?\"self\":(\"[^\"]+\").*", "$1");
+        send(request(
+                "operator", "POST", API + "/leader", "{\"from\":" + from + ",\"who\":\"mallory\",\"why\":\"a test\"}"));
 
         await().atMost(SharedNode.TIMEOUT)
                 .untilAsserted(() -> assertThat(send(request("reader", "GET", API + "/audit", ""))

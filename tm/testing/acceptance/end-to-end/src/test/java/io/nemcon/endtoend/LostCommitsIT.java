@@ -89,7 +89,8 @@ class LostCommitsIT extends EndToEnd {
         assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
         NemconShell operator = NemconShell.json(node);
         String incident = String.valueOf(application.incidents().get(0).incident());
-        operator.expect(0, "incident", "resume", incident, "--only-this-database", "--reason", "accepted");
+        operator.expect(
+                0, "incident", "resume", incident, "--only-this-database", seen(operator), "--reason", "accepted");
         eventually().ignoreExceptions().until(application.transfers::transferred);
 
         orders.lives().crash();
@@ -125,7 +126,14 @@ class LostCommitsIT extends EndToEnd {
         List<Answer.IncidentInfo> reported = application.incidents();
         application.stop();
         for (Answer.IncidentInfo loss : reported) {
-            operator.expect(0, "incident", "resume", String.valueOf(loss.incident()), "--reason", "entered again");
+            operator.expect(
+                    0,
+                    "incident",
+                    "resume",
+                    String.valueOf(loss.incident()),
+                    seen(operator),
+                    "--reason",
+                    "entered again");
         }
         Application next = new Application(mode);
         next.transfers.transfer(3);
@@ -156,6 +164,7 @@ class LostCommitsIT extends EndToEnd {
                 "resume",
                 operator.incidents().getFirst(),
                 "--only-this-database",
+                seen(operator),
                 "--reason",
                 "restored");
 
@@ -294,6 +303,10 @@ class LostCommitsIT extends EndToEnd {
         Application application = new Application(mode);
         application.transfers.transfer(3);
         application.stop();
+    }
+
+    private static String seen(NemconShell operator) {
+        return "--seen=" + String.join(",", operator.incidents());
     }
 
     private final class Application {

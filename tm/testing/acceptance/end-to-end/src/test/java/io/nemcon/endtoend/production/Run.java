@@ -180,6 +180,7 @@ final class Run implements AutoCloseable {
     void resume(String... options) {
         List<String> command = new ArrayList<>(List.of("incident", "resume", "--reason", "checked"));
         incidents().stream().filter(one -> one.group(2).equals(SET_BACK)).forEach(one -> command.add(one.group(1)));
+        incidents().forEach(one -> command.add("--seen=" + one.group(1)));
         command.addAll(List.of(options));
         NemconShell.json(node).expect(0, command.toArray(String[]::new));
     }

@@ -158,7 +158,7 @@ class AdmittedCallsIT extends EndToEnd {
         billing.serveCall();
         TmNodeProcess before = group.awaitLeader();
 
-        NemconShell.json(group.endpoints()).expect(0, "transfer-leader");
+        NemconShell.json(group.endpoints()).expect(0, "transfer-leader", "--from", before.address());
         assertThat(group.awaitLeader()).isNotSameAs(before);
         transactions.commit();
 
