@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -370,6 +371,29 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
         logIn("rita");
         assertThat(browser.texts("html").getFirst()).contains("(reader)").doesNotContain("salaries", "payroll");
         browser.cut("**/locks/**", Browser.Cut.NOTHING);
+    }
+
+    @Test
+    void theNextUserNeverSeesAZnodeThatOnlyOperatorsMaySee() throws Exception {
+        ZooKeeperSession client = ofTest.add(
+                eventually().ignoreExceptions().until(() -> new ZooKeeperSession(zooKeeper), Objects::nonNull));
+        client.logIn("anna:" + secretOf("anna"));
+        client.createPrivate("/vault");
+        client.createPrivate("/vault/salaries");
+        open("zookeeper/%2Fvault");
+        browser.see("salaries", "digest");
+
+        browser.endSession();
+
+        browser.see("Log in");
+        browser.cut("**/zookeeper/**", Browser.Cut.REQUESTS);
+        logIn("rita");
+        assertThat(browser.texts("html").getFirst()).contains("(reader)").doesNotContain("salaries", "digest");
+        browser.cut("**/zookeeper/**", Browser.Cut.NOTHING);
+        open("zookeeper/%2Fvault");
+        String refusal = browser.ask("zookeeper/node?path=/vault", "error").getFirst();
+        browser.see(refusal.substring(1));
+        assertThat(browser.texts("html").getFirst()).doesNotContain("salaries", "digest");
     }
 
     // ---- under pressure

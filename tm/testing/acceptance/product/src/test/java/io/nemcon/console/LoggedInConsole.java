@@ -11,12 +11,14 @@ import io.nemcon.harness.group.GroupLaunch;
 import io.nemcon.harness.group.GroupLogin;
 import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.WireEndpoints;
+import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -40,6 +42,7 @@ abstract class LoggedInConsole {
     Browser browser;
     TmGroup group;
     GroupLogin login;
+    WireEndpoint zooKeeper;
     Teardown ofTest;
 
     private String address;
@@ -49,7 +52,9 @@ abstract class LoggedInConsole {
     @BeforeAll
     void startNodeAndBrowser(@TempDir Path temporary) throws Exception {
         folder = temporary;
-        String listen = WireEndpoints.free(1).getFirst().toString();
+        List<WireEndpoint> ports = WireEndpoints.free(2);
+        String listen = ports.getFirst().toString();
+        zooKeeper = ports.getLast();
         Path secret = secretFile("group.secret", secretOf("nodes"));
         Path credentials = secretFile(
                 "credentials.properties",
@@ -57,6 +62,7 @@ abstract class LoggedInConsole {
                         .formatted(secretOf("anna"), secretOf("rita")));
         Map<String, String> settings = new HashMap<>(Map.of(
                 "http.listen", listen,
+                "zookeeper.listen", zooKeeper.toString(),
                 "security.secretFile", secret.toString(),
                 "security.credentialsFile", credentials.toString()));
         if (usesTls()) {
@@ -80,7 +86,7 @@ abstract class LoggedInConsole {
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
 
-    private static String secretOf(String credential) {
+    static String secretOf(String credential) {
         return "the-secret-of-" + credential;
     }
 

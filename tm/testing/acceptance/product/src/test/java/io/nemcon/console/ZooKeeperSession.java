@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 final class ZooKeeperSession implements AutoCloseable {
 
     private static final int TIMEOUT_MS = 40_000;
+    private static final int AUTH = 100;
+    private static final int AUTH_NUMBER = -4;
     private static final int CREATE = 1;
     private static final int ALL_PERMISSIONS = 31;
     private static final int ERROR_OFFSET = 12;
@@ -44,15 +46,36 @@ final class ZooKeeperSession implements AutoCloseable {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
+    /** @param credential its name and secret, with a colon between them */
+    void logIn(String credential) throws IOException {
+        fields.writeInt(AUTH_NUMBER);
+        fields.writeInt(AUTH);
+        fields.writeInt(0); // unused
+        write("digest".getBytes(UTF_8));
+        write(credential.getBytes(UTF_8));
+        assertThat(exchange().getInt(ERROR_OFFSET))
+                .as("the error code of the login")
+                .isZero();
+    }
+
     void create(String path, byte[] data, boolean ephemeral) throws IOException {
+        create(path, data, ephemeral, "world", "anyone");
+    }
+
+    /** Creates a znode that only this session's login may read. */
+    void createPrivate(String path) throws IOException {
+        create(path, new byte[0], false, "auth", "");
+    }
+
+    private void create(String path, byte[] data, boolean ephemeral, String scheme, String id) throws IOException {
         fields.writeInt(1); // the request's number
         fields.writeInt(CREATE);
         write(path.getBytes(UTF_8));
         write(data);
         fields.writeInt(1); // entries of the ACL
         fields.writeInt(ALL_PERMISSIONS);
-        write("world".getBytes(UTF_8));
-        write("anyone".getBytes(UTF_8));
+        write(scheme.getBytes(UTF_8));
+        write(id.getBytes(UTF_8));
         fields.writeInt(ephemeral ? 1 : 0);
         assertThat(exchange().getInt(ERROR_OFFSET))
                 .as("the error code for %s", path)
