@@ -462,12 +462,15 @@
         <module>tm/testing/acceptance/spring-boot-oldest</module>
         <module>tm/testing/acceptance/spring-programs</module>
         <module>tm/testing/acceptance/spring-programs-boot-4</module>
+        <module>tm/testing/acceptance/kafka</module>
+        <module>tm/testing/acceptance/kafka-boot-4</module>
         <module>tm/testing/acceptance/discovery</module>
         <module>tm/testing/acceptance/discovery-boot-4</module>
         <module>tm/testing/acceptance/dubbo</module>
         <module>tm/testing/acceptance/spring-cloud-zookeeper</module>
         <module>tm/testing/acceptance/shardingsphere</module>
         <module>tm/testing/acceptance/zookeeper</module>
+        <module>samples/kafka</module>
         <module>samples/shop</module>
         <module>samples/three-services</module>
       </modules>
@@ -478,6 +481,7 @@
       <modules>
         <module>samples/dubbo</module>
         <module>tm/testing/benchmarks/starters/atomikos</module>
+        <module>tm/testing/benchmarks/starters/kafka</module>
         <module>tm/testing/benchmarks/starters/messages</module>
         <module>tm/testing/benchmarks/starters/narayana</module>
         <module>tm/testing/benchmarks/starters/nemcon</module>

@@ -13,8 +13,8 @@ processes_modules=(
 simulation_modules=(tm/testing/simulation)
 clients_modules=(
     xa-adapters/{curator,kafka,messages,services,servlet,spring-boot-starter}
-    tm/{protocols,distribution} tm/testing/benchmarks samples/{shop,three-services}
-    "$acceptance"/{product,frameworks,zookeeper,services,spring-boot,spring-boot-oldest,spring-programs,discovery,dubbo,spring-cloud-zookeeper,shardingsphere}
+    tm/{protocols,distribution} tm/testing/benchmarks samples/{shop,three-services,kafka}
+    "$acceptance"/{product,frameworks,zookeeper,services,spring-boot,spring-boot-oldest,spring-programs,kafka,discovery,dubbo,spring-cloud-zookeeper,shardingsphere}
 )
 
 fail() {

@@ -30,7 +30,8 @@
       io/nemcon/agent/outbox/OutboxMessage.java,
       io/nemcon/agent/outbox/OutboxSettings.java,
       io/nemcon/agent/outbox/OutboxTarget.java,
-      io/nemcon/agent/outbox/TargetProvider.java
+      io/nemcon/agent/outbox/TargetProvider.java,
+      io/nemcon/agent/outbox/TransactionalTarget.java
     </api>
     <!-- The types that adapters for other databases use. They go on linking too. -->
     <spi>

@@ -64,6 +64,7 @@
       io/nemcon/client/metrics/MetricSink.java,
       io/nemcon/client/metrics/TransactionMetrics.java,
       io/nemcon/client/outbox/package-info.java,
+      io/nemcon/client/outbox/Inbox.java,
       io/nemcon/client/outbox/Outbox.java,
       io/nemcon/client/registry/package-info.java,
       io/nemcon/client/registry/NoInstanceException.java,

@@ -11,12 +11,14 @@
   </parent>
   <artifactId>nemcon-kafka</artifactId>
   <name>Nemcon: Kafka</name>
-  <description>Delivers the messages of an outbox to Kafka.</description>
+  <description>Consumes from Kafka and produces to it in the transactions of databases.</description>
   <properties>
     <module.name>io.nemcon.kafka</module.name>
     <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->
     <api>
       io/nemcon/kafka/package-info.java,
+      io/nemcon/kafka/KafkaOffsets.java,
+      io/nemcon/kafka/KafkaOutbox.java,
       io/nemcon/kafka/KafkaTarget.java
     </api>
   </properties>

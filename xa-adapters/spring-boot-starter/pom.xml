@@ -42,6 +42,7 @@
     <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
     <shedlock.version>6.6.1</shedlock.version>
     <spring-integration.version>6.5.10</spring-integration.version>
+    <spring-kafka.version>3.3.16</spring-kafka.version>
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
     <derby.version>10.17.1.0</derby.version>
@@ -74,6 +75,8 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>${spring.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${spring.version}</version><optional>true</optional></dependency>
     <dependency><groupId>jakarta.persistence</groupId><artifactId>jakarta.persistence-api</artifactId><version>3.1.0</version><optional>true</optional></dependency>
     <dependency>

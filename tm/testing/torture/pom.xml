@@ -35,6 +35,8 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbynet</artifactId><version>${derby.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbyclient</artifactId><version>${derby.version}</version><optional>true</optional></dependency>
     <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>${feign.version}</version><optional>true</optional></dependency>

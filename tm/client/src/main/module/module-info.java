@@ -15,7 +15,7 @@ module io.nemcon.client {
     exports io.nemcon.client.http;
     exports io.nemcon.client.incident;
     exports io.nemcon.client.internal to
-            io.nemcon.agent, io.nemcon.jms, io.nemcon.services, io.nemcon.servlet,
+            io.nemcon.agent, io.nemcon.jms, io.nemcon.kafka, io.nemcon.services, io.nemcon.servlet,
             io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.client.jta;
@@ -23,7 +23,7 @@ module io.nemcon.client {
     exports io.nemcon.client.metrics;
     exports io.nemcon.client.outbox;
     exports io.nemcon.client.outbox.internal to
-            io.nemcon.agent;
+            io.nemcon.agent, io.nemcon.kafka;
     exports io.nemcon.client.registry;
     exports io.nemcon.client.risk;
 }

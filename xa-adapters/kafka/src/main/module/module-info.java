@@ -1,8 +1,8 @@
-/** Delivers the messages of an outbox to Kafka. */
+/** Consumes from Kafka and produces to it in the transactions of databases. */
 module io.nemcon.kafka {
     requires static org.jspecify;
     requires transitive io.nemcon.agent;
-    requires kafka.clients;
+    requires transitive kafka.clients;
     requires org.slf4j;
 
     exports io.nemcon.kafka;

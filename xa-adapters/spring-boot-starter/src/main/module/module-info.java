@@ -24,6 +24,7 @@ open module io.nemcon.spring.boot {
     requires static flyway.core;
     requires static io.grpc;
     requires static io.nemcon.jms;
+    requires static io.nemcon.kafka;
     requires static io.opentelemetry.api;
     requires static io.opentelemetry.context;
     requires static jakarta.messaging;
@@ -45,6 +46,7 @@ open module io.nemcon.spring.boot {
     requires static spring.grpc.core;
     requires static spring.integration.core;
     requires static spring.jms;
+    requires static spring.kafka;
     requires static spring.orm;
     requires static spring.test;
     requires static spring.web;

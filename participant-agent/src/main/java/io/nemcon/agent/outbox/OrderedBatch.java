@@ -45,6 +45,14 @@ final class OrderedBatch {
                 .forEach(readyQueues::add);
     }
 
+    /** Returns the messages that are not held back, in their order. */
+    static List<WaitingMessage> deliverable(List<WaitingMessage> messages) {
+        return groupByOrderingKey(messages).stream()
+                .flatMap(Deque::stream)
+                .sorted(Comparator.comparingLong(WaitingMessage::seq))
+                .toList();
+    }
+
     /** Groups the messages into one queue per topic and key. A queue ends before the first one that is held back. */
     private static Collection<Deque<WaitingMessage>> groupByOrderingKey(List<WaitingMessage> batch) {
         Map<Object, Deque<WaitingMessage>> queues = new LinkedHashMap<>();

@@ -59,6 +59,9 @@ public final class OutboxDelivery implements AutoCloseable {
      */
     private static final long BATCH_DURATION_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** The least time between two batches of a transactional target, because each costs about as much as a full one. */
+    private static final long MARKED_BATCH_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final long HEALTH_REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -77,6 +80,11 @@ public final class OutboxDelivery implements AutoCloseable {
     private final TargetCalls targetCalls;
     private final Host.Workforce threads;
     private final OrderedBatchSender sender;
+
+    /** Null unless the target is transactional. Then it takes the place of the other sender. */
+    private final @Nullable MarkedBatchSender markedSender;
+
+    private final Runnable stopWaking;
     private final OwnedRows owned;
     private final OtherDeliveries otherDeliveries;
     private final SoleGroupCheck soleGroup;
@@ -122,6 +130,10 @@ public final class OutboxDelivery implements AutoCloseable {
         String owner = settings.ownerOr(
                 port.isStandalone() ? this.resource : OwnerTag.defaultName(port.clientName(), this.resource));
         port.assignOutbox(resource, database, owner);
+        this.markedSender = target instanceof TransactionalTarget transactional
+                ? new MarkedBatchSender(transactional, this.resource + "." + owner, messages)
+                : null;
+        this.stopWaking = port.onOutboxCommit(resource, targetCalls::wake);
         this.owned = new OwnedRows(owner, settings.otherOwnerNames(), settings.adopts());
         this.otherDeliveries = new OtherDeliveries(host, nemcon.locks(), this.resource, owner);
         ParticipantAgent agent = ParticipantAgent.of(nemcon);
@@ -174,11 +186,19 @@ public final class OutboxDelivery implements AutoCloseable {
         } catch (InterruptedException closing) {
             LOG.debug("the delivery of outbox {} was interrupted", resource);
         } finally {
+            stopWaking.run();
+            closeSession();
             targetCalls.interruptAll();
             threads.close();
             election.resign();
             soleGroup.close();
             target.close();
+        }
+    }
+
+    private void closeSession() {
+        if (markedSender != null) {
+            markedSender.close();
         }
     }
 
@@ -260,6 +280,7 @@ public final class OutboxDelivery implements AutoCloseable {
             LOG.info("the messages of outbox {} are delivered by another process", resource);
             table = null;
         }
+        closeSession();
         targetCalls.takeResults();
         deliveredAwaitingRemoval.clear(); // The new leader removes their rows.
         if (health.active() || !health.fault().isEmpty()) {
@@ -274,6 +295,7 @@ public final class OutboxDelivery implements AutoCloseable {
      */
     private long deliverNextBatches(OutboxTable outbox) throws SQLException, InterruptedException {
         long before = deliveredCount;
+        long startNanos = host.nanoTime();
         storeDeliveryResults(outbox);
         NavigableSet<String> problemTopics = new TreeSet<>(pausedTopics.currentTopics(host.currentTimeMillis()));
         problemTopics.addAll(targetCalls.slowTopics());
@@ -295,7 +317,13 @@ public final class OutboxDelivery implements AutoCloseable {
                             pausedTopics.canRetryFailedMessages(topic, nowMs),
                             targetCalls.outstandingMessages()));
         }
+        if (markedSender != null && markedSender.takeHasLeftSome()) {
+            return 0;
+        }
         if (deliveredCount > before) {
+            if (markedSender != null) {
+                host.sleep(Math.max(0, startNanos + MARKED_BATCH_INTERVAL_NANOS - host.nanoTime()));
+            }
             return 0; // After a delivery, more may be waiting.
         }
         return Math.min(RETRY_DELAY_NANOS, Math.max(IDLE_POLL_INTERVAL_NANOS, PAUSE_PER_POLL_TIME * lastPollNanos));
@@ -305,6 +333,7 @@ public final class OutboxDelivery implements AutoCloseable {
         if (closed || targetCalls.isFull()) {
             return;
         }
+        TransactionalTarget.Session session = markedSender == null ? null : markedSender.recover(outbox);
         long pollStartNanos = host.nanoTime();
         List<WaitingMessage> batch =
                 messages.readBatch(outbox, owned, mayHaveUndecidedRows, selection, databaseNowMs());
@@ -317,6 +346,10 @@ public final class OutboxDelivery implements AutoCloseable {
             mayHaveUndecidedRows = true;
             return;
         }
+        if (markedSender != null && session != null) {
+            storeResults(outbox, markedSender.send(session, batch));
+            return;
+        }
         long untilNanos = host.nanoTime() + BATCH_DURATION_MAX_NANOS;
         sender.send(batch, () -> closed || election.isLeadershipLost() || host.nanoTime() - untilNanos > 0);
         storeDeliveryResults(outbox);
@@ -324,7 +357,10 @@ public final class OutboxDelivery implements AutoCloseable {
 
     /** Writes the results of the calls that have ended into the table. */
     private void storeDeliveryResults(OutboxTable outbox) throws SQLException {
-        TargetCalls.Results results = targetCalls.takeResults();
+        storeResults(outbox, targetCalls.takeResults());
+    }
+
+    private void storeResults(OutboxTable outbox, TargetCalls.Results results) throws SQLException {
         deliveredAwaitingRemoval.addAll(results.delivered());
         deliveredCount += results.delivered().size();
         removeDelivered(outbox);

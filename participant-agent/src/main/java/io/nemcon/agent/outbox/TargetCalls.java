@@ -221,6 +221,11 @@ final class TargetCalls {
         return hasResults.isDone();
     }
 
+    /** Ends the current or next {@link #awaitResult}, because the table has new messages. */
+    synchronized void wake() {
+        hasResults.complete(null);
+    }
+
     /** Waits until there is a result to take, at most for the given time. */
     void awaitResult(long nanos) throws InterruptedException {
         CompletableFuture<Void> awaited;
@@ -320,7 +325,7 @@ final class TargetCalls {
     }
 
     /** Returns the message of a failure, followed by that of its root cause, which clients tend to hide. */
-    private static String describe(Throwable failure) {
+    static String describe(Throwable failure) {
         Throwable outer = failure;
         while ((outer instanceof CompletionException || outer instanceof ExecutionException)
                 && outer.getCause() != null) {

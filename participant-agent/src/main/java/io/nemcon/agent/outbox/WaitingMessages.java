@@ -174,6 +174,23 @@ final class WaitingMessages {
         });
     }
 
+    /** Removes the rows that a {@link BatchMarker} names. */
+    void removeMarked(OutboxTable table, Map<Long, String> hashes) throws SQLException {
+        if (hashes.isEmpty()) {
+            return;
+        }
+        OutboxQuery query = new OutboxQuery(table)
+                .add("SELECT seq, id FROM " + table.table() + " WHERE seq IN ")
+                .addList(hashes.keySet());
+        List<Map.Entry<Long, String>> marked = run(query, row -> Map.entry(row.getLong(1), row.getString(2))).stream()
+                .filter(row -> BatchMarker.hashOf(row.getValue()).equals(hashes.get(row.getKey())))
+                .toList();
+        executeForEach("DELETE FROM " + table.table() + WHERE_SEQ_AND_ID, marked, (delete, row) -> {
+            delete.setLong(1, row.getKey());
+            delete.setString(2, row.getValue());
+        });
+    }
+
     /** A message that was not accepted. */
     record FailedDelivery(WaitingMessage message, String reason) {}
 

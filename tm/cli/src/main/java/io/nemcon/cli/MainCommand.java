@@ -21,6 +21,7 @@ import io.nemcon.cli.operator.ResourceCommand;
 import io.nemcon.cli.operator.ServiceCommand;
 import io.nemcon.cli.operator.TransferLeaderCommand;
 import io.nemcon.cli.operator.TxCommand;
+import io.nemcon.cli.outbox.OffsetsCommand;
 import io.nemcon.cli.outbox.OutboxCommand;
 import io.nemcon.cli.redo.RedoCommand;
 import io.nemcon.cli.setup.CertificateCommand;
@@ -66,6 +67,7 @@ import picocli.CommandLine.Command;
             UndoCommand.class,
             RedoCommand.class,
             OutboxCommand.class,
+            OffsetsCommand.class,
             LogLevelCommand.class,
             InitCommand.class,
             CertificateCommand.class,

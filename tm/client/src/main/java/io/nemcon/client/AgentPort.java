@@ -96,6 +96,11 @@ public interface AgentPort {
      */
     default void assignOutboxes(@Nullable String owner) {}
 
+    /** Has a quick action run after this client has committed outbox messages in a database. Returns what ends that. */
+    default Runnable onOutboxCommit(ResourceName resource, Runnable action) {
+        return () -> {};
+    }
+
     /**
      * Sends the reports of commits that databases have decided for this process, which otherwise wait for up to a
      * second. Completes when they are acknowledged, or when that has failed.

@@ -1,6 +1,6 @@
 package io.nemcon.client;
 
-import io.nemcon.client.outbox.internal.OutboxOwners;
+import io.nemcon.client.outbox.internal.Outboxes;
 import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.core.id.Gtrid;
@@ -40,19 +40,14 @@ final class ClientAgentPort implements AgentPort {
     private final boolean standalone;
     private final GroupChannel channel;
     private final Sessions sessions;
-    private final OutboxOwners outboxOwners;
+    private final Outboxes outboxes;
     private final Risks risks;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable AutoCloseable agent;
     private boolean closed;
 
     ClientAgentPort(
-            Host host,
-            NemconConfig config,
-            GroupChannel channel,
-            Sessions sessions,
-            OutboxOwners outboxOwners,
-            Risks risks) {
+            Host host, NemconConfig config, GroupChannel channel, Sessions sessions, Outboxes outboxes, Risks risks) {
         this.risks = risks;
         Path folder = config.folder();
         this.host = host;
@@ -62,7 +57,7 @@ final class ClientAgentPort implements AgentPort {
         this.standalone = config.kind() == SessionKind.AGENT;
         this.channel = channel;
         this.sessions = sessions;
-        this.outboxOwners = outboxOwners;
+        this.outboxes = outboxes;
     }
 
     @Override
@@ -134,12 +129,17 @@ final class ClientAgentPort implements AgentPort {
 
     @Override
     public void assignOutbox(ResourceName resource, DataSource database, String owner) {
-        outboxOwners.assign(resource, database, owner);
+        outboxes.owners().assign(resource, database, owner);
+    }
+
+    @Override
+    public Runnable onOutboxCommit(ResourceName resource, Runnable action) {
+        return outboxes.onCommit(resource, action);
     }
 
     @Override
     public void assignOutboxes(@Nullable String owner) {
-        outboxOwners.assignAll(owner);
+        outboxes.owners().assignAll(owner);
     }
 
     @Override

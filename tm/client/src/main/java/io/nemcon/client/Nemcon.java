@@ -5,6 +5,7 @@ import io.nemcon.client.context.Propagation;
 import io.nemcon.client.incident.Incidents;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.lock.Locks;
+import io.nemcon.client.outbox.Inbox;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.client.registry.Registry;
 import io.nemcon.client.risk.Risks;
@@ -66,6 +67,11 @@ public interface Nemcon extends AutoCloseable {
      * commits. The data source has to take part in transactions, as a {@code NemconDataSource} does.
      */
     Outbox outbox(DataSource dataSource);
+
+    /** Returns the inbox in this data source's database: it tells a receiver whether it has processed a message before. */
+    default Inbox inbox(DataSource dataSource) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no inbox");
+    }
 
     /** Returns the risks that have been found in this application: set-ups and code in which data can go wrong. */
     default Risks risks() {

@@ -20,6 +20,7 @@ import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.ClientState;
 import io.nemcon.client.metrics.GuardedSink;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.outbox.Inbox;
 import io.nemcon.client.outbox.Outbox;
 import io.nemcon.client.outbox.internal.Outboxes;
 import io.nemcon.client.registry.GroupRegistry;
@@ -100,8 +101,8 @@ final class NemconClient implements Nemcon {
         userTransaction.deferUnlocksUntilCompletion(holds);
         this.registry = manager.synchronizationRegistry();
         this.enlister = manager.enlister();
-        this.outboxes = new Outboxes(host, config.name(), enlister);
-        this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes.owners(), risks);
+        this.outboxes = new Outboxes(host, config.name(), manager);
+        this.agentPort = new ClientAgentPort(host, config, channel, sessions, outboxes, risks);
         this.services = new GroupRegistry(host, config.name(), channel, sessions, config.requestTimeout());
         this.incidents = new LedgerIncidents(host, channel, agentPort.isEmbedded(), config.requestTimeout());
         sessions.claims().measuredBy(metrics);
@@ -249,6 +250,11 @@ final class NemconClient implements Nemcon {
     @Override
     public Outbox outbox(DataSource dataSource) {
         return outboxes.of(dataSource);
+    }
+
+    @Override
+    public Inbox inbox(DataSource dataSource) {
+        return outboxes.inbox(dataSource);
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.nemcon.kafka;
 
 import io.nemcon.agent.outbox.OutboxMessage;
 import io.nemcon.agent.outbox.OutboxTarget;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class KafkaTarget implements OutboxTarget {
     /** Guards the fields below. */
     private final Object lock = new Object();
 
-    private @Nullable Producer<String, byte[]> producer;
+    private @Nullable Producer<byte @Nullable [], byte @Nullable []> producer;
     private int onTheirWay;
 
     /** Whether a message has failed. Some failures are for ever, so the next one gets a new producer. */
@@ -52,7 +52,23 @@ public final class KafkaTarget implements OutboxTarget {
      * @throws IllegalArgumentException if a setting is missing or wrong
      */
     public static KafkaTarget of(Map<String, String> settings) {
+        if (settings.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
+            throw new IllegalArgumentException("Kafka's setting " + ProducerConfig.TRANSACTIONAL_ID_CONFIG
+                    + " is not allowed: this target sends without Kafka's transactions; use KafkaTarget.exactlyOnce");
+        }
         return new KafkaTarget(new ProducerSettings(settings));
+    }
+
+    /**
+     * Returns a target that sends in Kafka's transactions, so that consumers with {@code isolation.level=read_committed}
+     * see each message once. It waits a few seconds for the brokers, and checks them later if they are unreachable.
+     *
+     * @param settings as for {@link #of}. A {@code transactional.id} replaces {@code nemcon} as the beginning of the ids
+     * @throws IllegalArgumentException if a setting is missing or wrong
+     * @throws IllegalStateException if the brokers or the client library can't keep that promise
+     */
+    public static OutboxTarget exactlyOnce(Map<String, ?> settings) {
+        return new TransactionalKafka(new ProducerSettings(settings));
     }
 
     @Override
@@ -75,21 +91,19 @@ public final class KafkaTarget implements OutboxTarget {
     @Override
     public CompletionStage<?> begin(OutboxMessage message) throws InterruptedException {
         requireOpen();
-        ProducerRecord<String, byte[]> record = new ProducerRecord<>(message.topic(), message.key(), message.body());
-        message.headers().forEach((name, value) -> record.headers().add(name, bytes(value)));
-        record.headers().add(ID, bytes(message.id()));
+        ProducerRecord<byte @Nullable [], byte @Nullable []> record = StoredRecords.of(message);
         CompletableFuture<OutboxMessage> arrived = new CompletableFuture<>();
-        return topics.whenKnown(message.topic(), () -> send(record, message, arrived))
+        return topics.whenKnown(record.topic(), () -> send(record, message, arrived))
                 .thenCompose(sent -> arrived)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        topics.forget(message.topic());
+                        topics.forget(record.topic());
                     }
                 });
     }
 
     private void lookUp(String topic) {
-        Producer<String, byte[]> current = next();
+        Producer<byte @Nullable [], byte @Nullable []> current = next();
         boolean found = false;
         try {
             current.partitionsFor(topic);
@@ -100,8 +114,10 @@ public final class KafkaTarget implements OutboxTarget {
     }
 
     private void send(
-            ProducerRecord<String, byte[]> record, OutboxMessage message, CompletableFuture<OutboxMessage> arrived) {
-        Producer<String, byte[]> current = next();
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record,
+            OutboxMessage message,
+            CompletableFuture<OutboxMessage> arrived) {
+        Producer<byte @Nullable [], byte @Nullable []> current = next();
         try {
             current.send(record, (place, failure) -> {
                 ended(failure != null);
@@ -117,14 +133,10 @@ public final class KafkaTarget implements OutboxTarget {
         }
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private Producer<String, byte[]> next() {
+    private Producer<byte @Nullable [], byte @Nullable []> next() {
         synchronized (lock) {
             requireOpen();
-            Producer<String, byte[]> current = producer;
+            Producer<byte @Nullable [], byte @Nullable []> current = producer;
             if (current != null && failed && onTheirWay == 0) {
                 current.close(Duration.ZERO);
                 current = null;
@@ -154,7 +166,7 @@ public final class KafkaTarget implements OutboxTarget {
 
     @Override
     public void close() {
-        Producer<String, byte[]> last;
+        Producer<byte @Nullable [], byte @Nullable []> last;
         synchronized (lock) {
             closed = true;
             last = producer;

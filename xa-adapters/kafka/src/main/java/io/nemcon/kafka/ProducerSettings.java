@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,18 +45,20 @@ final class ProducerSettings {
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
             "true",
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG,
-            StringSerializer.class.getName(),
+            ByteArraySerializer.class.getName(),
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG,
             ByteArraySerializer.class.getName());
 
     private final Map<String, Object> all = new HashMap<>(DEFAULTS);
     private final Duration longestSend;
+    private final String idPrefix;
 
     /** @throws IllegalArgumentException if a setting is missing or wrong */
-    ProducerSettings(Map<String, String> given) {
+    ProducerSettings(Map<String, ?> given) {
         refuseUnsafe(given);
         all.putAll(given);
         all.putAll(FIXED);
+        idPrefix = Objects.requireNonNullElse(all.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG), "nemcon") + ".";
         ProducerConfig config = parse(all);
         long deliveryMs = given.containsKey(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG)
                 ? config.getInt(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG)
@@ -67,17 +71,16 @@ final class ProducerSettings {
         tryOut();
     }
 
-    private static void refuseUnsafe(Map<String, String> given) {
+    private static void refuseUnsafe(Map<String, ?> given) {
         FIXED.forEach((name, value) -> {
-            if (!value.equals(given.getOrDefault(name, value))) {
-                throw new IllegalArgumentException("Kafka's setting " + name + "=" + given.get(name)
+            Object wanted = given.get(name);
+            boolean isTextKey = name.equals(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG)
+                    && StringSerializer.class.getName().equals(wanted); // It gives the same bytes.
+            if (wanted != null && !value.equals(wanted.toString()) && !isTextKey) {
+                throw new IllegalArgumentException("Kafka's setting " + name + "=" + wanted
                         + " is not allowed for an outbox: messages could be lost or change their order; leave it out");
             }
         });
-        if (given.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
-            throw new IllegalArgumentException("Kafka's setting " + ProducerConfig.TRANSACTIONAL_ID_CONFIG
-                    + " is not allowed: an outbox sends without Kafka's transactions; leave it out");
-        }
     }
 
     private static ProducerConfig parse(Map<String, Object> settings) {
@@ -119,8 +122,26 @@ final class ProducerSettings {
                 || (logsIn && !(root instanceof ConfigException));
     }
 
-    Producer<String, byte[]> newProducer() {
+    Producer<byte @Nullable [], byte @Nullable []> newProducer() {
         return new KafkaProducer<>(all);
+    }
+
+    /** Returns the transactional id of a delivery. */
+    String transactionalId(String delivery) {
+        return idPrefix + delivery;
+    }
+
+    /** An open transaction holds back consumers, so that of a dead process ends soon after its messages would have. */
+    Producer<byte @Nullable [], byte @Nullable []> newProducer(String transactionalId) {
+        Map<String, Object> transactional = new HashMap<>(all);
+        transactional.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId);
+        transactional.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, (int) DELIVERY_MS);
+        return new KafkaProducer<>(transactional);
+    }
+
+    /** Returns the settings that another kind of client needs to reach the same brokers. */
+    Map<String, Object> connection() {
+        return Clients.connectionIn(all);
     }
 
     /** Returns the time after which a producer gives a message up. */

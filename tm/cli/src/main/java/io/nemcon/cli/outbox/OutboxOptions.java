@@ -3,6 +3,7 @@ package io.nemcon.cli.outbox;
 import io.nemcon.cli.context.UserSettings;
 import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
+import io.nemcon.client.outbox.internal.MessageTable;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Options and error handling that the commands of {@code nemcon outbox} share. */
+/** Options and error handling that the commands of {@code nemcon outbox} and {@code nemcon offsets} share. */
 final class OutboxOptions {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -45,6 +46,14 @@ final class OutboxOptions {
     }
 
     int run(Work work) throws IOException {
+        return run(MessageTable.Kind.OUTBOX, "no outbox message was sent yet", work);
+    }
+
+    int runOnOffsets(Work work) throws IOException {
+        return run(MessageTable.Kind.OFFSETS, "no listener has stored an offset here", work);
+    }
+
+    private int run(MessageTable.Kind kind, String whyMissing, Work work) throws IOException {
         CommandSpec spec = Objects.requireNonNull(command);
         PrintWriter out = spec.commandLine().getOut();
         try {
@@ -52,8 +61,9 @@ final class OutboxOptions {
             AdapterSettings settings = login.settings(Mode.TWO_PHASE, TIMEOUT);
             try (Connection connection = DriverManager.getConnection(settings.url(), settings.driverProperties())) {
                 OutboxTable table = OutboxTable.of(connection);
-                if (!table.exists(connection)) {
-                    say("there is no table " + table.table() + " in this database: no outbox message was sent yet");
+                MessageTable needed = new MessageTable(table, kind);
+                if (!needed.exists(connection)) {
+                    say("there is no table " + needed.name() + " in this database: " + whyMissing);
                     return CommandAnswer.FAILED;
                 }
                 work.with(connection, table, out);

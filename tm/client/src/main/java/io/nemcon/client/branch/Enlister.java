@@ -106,6 +106,9 @@ public interface Enlister {
          */
         default void beforeChange() throws SQLException {}
 
+        /** Called before a savepoint is set in a branch, by SQL or by JDBC. */
+        default void beforeSavepoint() {}
+
         /** Returns the isolation level and access mode of the transaction. */
         default BranchSettings settings() {
             return BranchSettings.DEFAULTS;

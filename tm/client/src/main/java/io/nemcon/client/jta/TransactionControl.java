@@ -131,6 +131,20 @@ public final class TransactionControl {
         return !transaction.branches().all().isEmpty();
     }
 
+    /** Whether the transaction consists of one branch, and would commit without a lock now. */
+    public boolean hasOneParticipant() {
+        return work.isOnlyParticipant();
+    }
+
+    /**
+     * Lets work that is held in memory reach its database before a savepoint is set there, by whatever means.
+     *
+     * @return false if a savepoint has been set already, so that the action will never run
+     */
+    public boolean beforeFirstSavepoint(Runnable action) {
+        return work.beforeFirstSavepoint(action);
+    }
+
     /** Whether the transaction has been stopped by its timeout. */
     public boolean hasTimedOut() {
         RollbackCause cause = lifecycle.rollbackCause();

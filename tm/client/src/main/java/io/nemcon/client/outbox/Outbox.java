@@ -27,6 +27,9 @@ public interface Outbox {
     /** Maximum number of characters of a topic. */
     int TOPIC_MAX = 249;
 
+    /** Maximum number of characters of an {@link #id} that the sender chooses. */
+    int ID_MAX = 36;
+
     /** Maximum number of characters of a key. */
     int KEY_MAX = 500;
 
@@ -50,9 +53,10 @@ public interface Outbox {
      *
      * @param key messages of one key stay in order; null if order does not matter
      * @return the message's id
-     * @throws SQLException if the message is not written. With SQLSTATE 25000 the thread has no transaction, or the
+     * @throws SQLException if the message is not accepted. With SQLSTATE 25000 the thread has no transaction, or the
      *     data source takes no part in it; with 42501 the table is missing or may not be written, and the message has
-     *     the SQL for an administrator
+     *     the SQL for an administrator. A transaction's messages are inserted together before its commit, which fails
+     *     if the database refuses them
      * @throws IllegalArgumentException if the message is longer than a limit, which is named
      */
     String send(String topic, @Nullable String key, String body) throws SQLException;
@@ -71,6 +75,17 @@ public interface Outbox {
 
     /** Returns an outbox that also sends when the thread has no transaction: each message is committed by itself. */
     Outbox alsoWithoutTransaction();
+
+    /**
+     * Returns an outbox whose messages have this id instead of a new one. A receiver with an {@link Inbox} then also
+     * recognizes a message that the application has sent twice.
+     *
+     * @param id 1 to {@link #ID_MAX} characters of printable ASCII, without blanks
+     * @throws IllegalArgumentException if the id is not valid
+     */
+    default Outbox id(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support chosen ids");
+    }
 
     /** Returns an outbox with another limit for the number of bytes of a body. The receiver has to accept them too. */
     Outbox bodyMax(int bytes);

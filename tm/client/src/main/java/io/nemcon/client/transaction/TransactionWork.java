@@ -13,8 +13,11 @@ import io.nemcon.core.protocol.Reason;
 import jakarta.transaction.Status;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Admits the branches and statements of one transaction, and keeps track of whether they write. Thread-safe. */
@@ -28,6 +31,9 @@ public final class TransactionWork implements BranchContext {
     private final BranchList branches;
     private volatile boolean hasChanges;
     private volatile boolean surroundsMethods;
+
+    /** What has to run before the first savepoint; null once one has been set. Guarded by this object. */
+    private @Nullable List<Runnable> beforeFirstSavepoint = List.of();
 
     /** Null until it is first used, like the next two fields. They are written under this object's lock. */
     private volatile @Nullable RequestedSettings requestedSettings;
@@ -167,6 +173,25 @@ public final class TransactionWork implements BranchContext {
     @Override
     public void atEndOfMethod(BranchId branch, Runnable action) {
         requestedSettings().atEndOfMethod(branch, action);
+    }
+
+    /** Has the action run before a branch sets a savepoint. Returns false instead if one has done so already. */
+    public synchronized boolean beforeFirstSavepoint(Runnable action) {
+        if (beforeFirstSavepoint != null) {
+            beforeFirstSavepoint = Stream.concat(beforeFirstSavepoint.stream(), Stream.of(action))
+                    .toList();
+        }
+        return beforeFirstSavepoint != null;
+    }
+
+    @Override
+    public void beforeSavepoint() {
+        List<Runnable> actions;
+        synchronized (this) {
+            actions = Objects.requireNonNullElse(beforeFirstSavepoint, List.of());
+            beforeFirstSavepoint = null;
+        }
+        actions.forEach(Runnable::run);
     }
 
     /** Whether a statement that changes rows has been admitted. */

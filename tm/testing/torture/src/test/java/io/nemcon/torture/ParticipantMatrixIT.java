@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Runs one cell of the crash matrix for each kind of extra participant: broker, outbox, XA data source and service. */
+/** Runs one cell of the crash matrix for each kind of extra participant. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class ParticipantMatrixIT {
 
@@ -19,6 +19,7 @@ class ParticipantMatrixIT {
     @CsvSource({
         "messages, CLIENT_ONE_PHASE_COMMITTED/crash/sender/auto",
         "outbox, DELIVERY_SENT/crash/deliverer/auto",
+        "kafka, KAFKA_MARKER_READ/crash/deliverer/auto",
         "xa, CLIENT_PREPARED/crash/app/auto",
         "services, CLIENT_VOTED/crash/called/group"
     })

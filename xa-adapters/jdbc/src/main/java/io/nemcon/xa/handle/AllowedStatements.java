@@ -32,5 +32,8 @@ final class AllowedStatements {
             throw refusal;
         }
         listener.requireAllowed(statement);
+        if (word.equals("savepoint")) {
+            context.beforeSavepoint();
+        }
     }
 }

@@ -12,6 +12,8 @@ public enum Feature {
     /** Everything that {@code nemcon undo install} creates, also for the redo log. */
     UNDO_LOG,
     OUTBOX,
+    /** The ids of an inbox, and the offsets of Kafka's consumers. */
+    RECEIVED_MESSAGES,
     SCHEDULED_JOBS,
     /** The counter by which a transaction checks that it took its snapshot after its locks. */
     SNAPSHOT_CHECK,
@@ -40,6 +42,9 @@ public enum Feature {
             case "nemcon_witness(branch,outcome,prepared_at)",
                     "nemcon_witness(branch,connection_id,server_started,prepared_at,one_phase)" -> COMMIT_MARKERS;
             case "nemcon_outbox(seq,id,topic,message_key,headers,body,written_at,failures,failure,retry_at)" -> OUTBOX;
+            case "nemcon_inbox(receiver,id,arrivals,expires_at)",
+                    "nemcon_consumed(consumer_group,topic_id,partition_number,topic,next_offset,leader_epoch)" ->
+                RECEIVED_MESSAGES;
             case "nemcon_counter(writer,steps)" -> COMMIT_COUNTERS;
             case "nemcon_snapshot(id,counter)" -> SNAPSHOT_CHECK;
             case "scheduled_once(name,last_due)" -> SCHEDULED_JOBS;

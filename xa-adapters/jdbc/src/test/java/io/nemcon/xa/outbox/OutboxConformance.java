@@ -3,6 +3,8 @@ package io.nemcon.xa.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
 
 import io.nemcon.agent.outbox.OutboxDelivery;
 import io.nemcon.agent.outbox.OutboxMessage;
@@ -10,9 +12,12 @@ import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.client.outbox.Inbox;
 import io.nemcon.client.outbox.Outbox;
+import io.nemcon.fixtures.database.PlainSql;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Transaction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,20 +26,28 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,10 +170,11 @@ abstract class OutboxConformance {
         dropTable();
         if (failsWithItsStatement()) {
             assertThatThrownBy(() -> committed(message))
+                    .isInstanceOf(RollbackException.class)
+                    .hasMessageContaining("repeat the transaction")
+                    .cause()
                     .isInstanceOfSatisfying(
-                            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"))
-                    .hasMessageContaining("repeat the transaction");
-            nemcon.userTransaction().rollback();
+                            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
         }
         committed(message);
     }
@@ -465,6 +479,99 @@ abstract class OutboxConformance {
         awaitTexts("a3");
         assertThat(texts()).containsExactly("a1", "b1", "a2", "a3");
         assertThat(received.get(2).writtenAt()).isBefore(tomorrow.minus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void aRollbackToASavepointTakesBackOnlyTheMessagesAfterIt() throws Exception {
+        committed("the table");
+        deliver();
+        nemcon.userTransaction().begin();
+        outbox.send("orders", "a", "before");
+        try (Connection connection = orders.getConnection()) {
+            Savepoint savepoint = connection.setSavepoint();
+            outbox.send("orders", "a", "taken back");
+            connection.rollback(savepoint);
+        }
+        outbox.send("orders", "a", "after");
+        nemcon.userTransaction().commit();
+
+        awaitTexts("after");
+        assertThat(texts()).containsExactlyInAnyOrder("the table", "before", "after");
+    }
+
+    @Test
+    void aSenderChoosesAnIdAndMayUseItsBytesAgain() throws Exception {
+        byte[] body = {'1'};
+        deliver();
+        nemcon.userTransaction().begin();
+        outbox.id("invoice-17").send("orders", "a", body);
+        body[0] = '2';
+        nemcon.userTransaction().commit();
+
+        awaitTexts("1");
+        assertThat(received.getFirst().id()).isEqualTo("invoice-17");
+        assertThatThrownBy(() -> outbox.id("x".repeat(Outbox.ID_MAX + 1))).hasMessageContaining("ID_MAX");
+    }
+
+    private boolean isNew(Inbox inbox, String id, boolean commits) throws Exception {
+        nemcon.userTransaction().begin();
+        boolean isNew = inbox.isNew(id);
+        if (commits) {
+            nemcon.userTransaction().commit();
+        } else {
+            nemcon.userTransaction().rollback();
+        }
+        return isNew;
+    }
+
+    @Test
+    void anIdIsNewUntilATransactionOfItsReceiverHasCommittedIt() throws Exception {
+        Random random = new Random(7);
+        List<String> ids = List.of("a", "A", "a ", "ä", "'; --", "\u20ac".repeat(Inbox.NAME_MAX));
+        Set<String> recorded = new HashSet<>();
+        for (int i = 0; i < 60; i++) {
+            String receiver = random.nextBoolean() ? "billing" : "shipping";
+            String id = ids.get(random.nextInt(ids.size()));
+            boolean commits = random.nextBoolean();
+
+            assertThat(isNew(nemcon.inbox(orders).receiver(receiver), id, commits))
+                    .as("%s in %s", id, receiver)
+                    .isEqualTo(!recorded.contains(receiver + id));
+            if (commits) {
+                recorded.add(receiver + id);
+            }
+        }
+        assertThatThrownBy(() -> nemcon.inbox(orders).isNew("a")).hasMessageContaining("this thread has none");
+    }
+
+    @Test
+    void ofConcurrentArrivalsOneIsNew() throws Exception {
+        isNew(nemcon.inbox(orders), "the table", true);
+        try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+            List<Callable<Boolean>> arrivals = IntStream.range(0, 40)
+                    .<Callable<Boolean>>mapToObj(i -> () -> isNew(nemcon.inbox(orders), "id-" + i / 4, true))
+                    .toList();
+
+            assertThat(threads.invokeAll(arrivals))
+                    .filteredOn(Future::resultNow)
+                    .hasSize(10);
+        }
+    }
+
+    @Test
+    void expiredIdsArePurgedAndOthersStay() throws Exception {
+        isNew(nemcon.inbox(orders), "kept", true);
+        isNew(nemcon.inbox(orders).retention(Duration.ofMillis(1)), "expired", true);
+        String inbox = table().replace("outbox", "inbox").replace("OUTBOX", "INBOX");
+
+        await().pollInSameThread().atMost(SOON).untilAsserted(() -> {
+            isNew(
+                    nemcon.inbox(mock(DataSource.class, delegatesTo(orders))),
+                    "kept",
+                    true); // Each data source has its own turn.
+            assertThat(PlainSql.number(orders, "select count(*) from " + inbox)).isOne();
+        });
+        assertThat(isNew(nemcon.inbox(orders), "kept", true)).isFalse();
     }
 
     protected static void execute(String url, String... statements) throws SQLException {

@@ -15,6 +15,6 @@ public final class KafkaTargetProvider implements TargetProvider {
 
     @Override
     public OutboxTarget open(Map<String, String> settings) {
-        return KafkaTarget.of(settings);
+        return settings.containsKey("transactional.id") ? KafkaTarget.exactlyOnce(settings) : KafkaTarget.of(settings);
     }
 }

@@ -3,51 +3,45 @@ package io.nemcon.client.outbox.internal;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.client.internal.ResourceInUse;
 import io.nemcon.client.outbox.Outbox;
+import io.nemcon.core.id.ResourceName;
 import io.nemcon.node.host.Host;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Writes messages into the outbox's table. Immutable. */
-final class TableOutbox implements Outbox {
+/**
+ * Writes messages into the outbox's table. Immutable.
+ *
+ * @param afterAllCommits see {@link Outboxes#afterAllCommits}
+ * @param owner null if the client determines the owner
+ * @param notBefore null if the messages are due at once
+ * @param chosenId null if each message gets a new id
+ */
+record TableOutbox(
+        Outboxes client,
+        DataSource dataSource,
+        boolean afterAllCommits,
+        boolean alone,
+        int bodyMax,
+        @Nullable OwnerTag owner,
+        @Nullable Instant notBefore,
+        @Nullable String chosenId)
+        implements Outbox {
 
     private static final String NO_TRANSACTION = "25000";
 
     /** Names of headers that the delivery sets. */
     private static final String RESERVED = "nemcon-";
 
-    private final Outboxes client;
-    private final DataSource dataSource;
-    private final boolean alone;
-    private final int bodyMax;
-
-    /** Null if the client determines the owner. */
-    private final @Nullable OwnerTag owner;
-
-    /** Null if the messages are due at once. */
-    private final @Nullable Instant notBefore;
-
-    TableOutbox(
-            Outboxes client,
-            DataSource dataSource,
-            boolean alone,
-            int bodyMax,
-            @Nullable OwnerTag owner,
-            @Nullable Instant notBefore) {
-        this.client = client;
-        this.dataSource = dataSource;
-        this.alone = alone;
-        this.bodyMax = bodyMax;
-        this.owner = owner;
-        this.notBefore = notBefore;
+    TableOutbox(Outboxes client, DataSource dataSource, boolean afterAllCommits) {
+        this(client, dataSource, afterAllCommits, false, BODY_MAX, null, null, null);
     }
 
     @Override
@@ -65,7 +59,7 @@ final class TableOutbox implements Outbox {
             throws SQLException {
         String encoded = HeaderText.of(headers);
         check(topic, key, body, headers, encoded);
-        boolean inTransaction = client.inTransaction();
+        boolean inTransaction = client.transactions().enlister().inTransaction();
         if (!inTransaction && !alone) {
             throw new SQLException(
                     "a message to " + topic + " must be sent in a transaction, and this thread has none: begin one, or"
@@ -74,70 +68,46 @@ final class TableOutbox implements Outbox {
         }
         Host host = client.host();
         long nowMs = host.currentTimeMillis();
-        String id = MessageId.next(nowMs, host.randomLong(), host.randomLong());
-        OutboxTable table;
-        try (ResourceInUse resource = ResourceInUse.watch();
-                Connection connection = OwnStatements.connect(dataSource)) {
-            requireCommit(connection, topic, inTransaction);
-            table = write(connection, inTransaction, insert -> {
-                OwnerTag tag = owner == null ? client.owners().of(dataSource, resource.latest()) : owner;
-                insert.setString(1, id);
-                insert.setString(2, topic);
-                insert.setString(3, key);
-                insert.setString(4, tag.prefix() + encoded);
-                insert.setBytes(5, body);
-                bindTimes(insert, nowMs);
-            });
+        String id = chosenId == null ? MessageId.next(nowMs, host.randomLong(), host.randomLong()) : chosenId;
+        Long dueMs = notBefore == null
+                ? null
+                : notBefore.plusNanos(Duration.ofMillis(1).toNanos() - 1).toEpochMilli(); // rounded up
+        MessageRows rows;
+        ResourceName resource;
+        try (ResourceInUse inUse = ResourceInUse.watch()) {
+            rows = new MessageRows(client, dataSource, connect(topic, inTransaction), afterAllCommits);
+            resource = inUse.latest();
+        }
+        OwnerTag tag = owner == null ? client.owners().of(dataSource, resource) : owner;
+        MessageRows.Row row = new MessageRows.Row(
+                id, topic, key, tag.prefix() + encoded, body == null ? null : body.clone(), nowMs, dueMs);
+        PendingMessages pending = inTransaction ? PendingMessages.ofThread(client) : null;
+        if (pending != null && resource != null) {
+            pending.add(resource, rows, row);
+            return id;
+        }
+        try (rows) {
+            if (pending != null) {
+                pending.insert(true);
+            }
+            rows.add(row);
+            rows.insert(null);
         }
         if (inTransaction && !client.participants().contains(dataSource)) {
-            requirePart(table, topic, id);
+            requirePart(rows.table().dialect(), topic, id);
             client.participants().add(dataSource);
         }
         return id;
     }
 
-    /** A scheduled message's age counts from its time, so that the wait is no backlog. Its id tells when it was sent. */
-    private void bindTimes(PreparedStatement insert, long nowMs) throws SQLException {
-        if (notBefore == null) {
-            insert.setLong(6, nowMs);
-            insert.setNull(7, Types.BIGINT);
-        } else {
-            long dueMs = notBefore.plusNanos(Duration.ofMillis(1).toNanos() - 1).toEpochMilli(); // rounded up
-            insert.setLong(6, Math.max(nowMs, dueMs));
-            insert.setLong(7, dueMs);
-        }
-    }
-
-    private interface Values {
-        void bind(PreparedStatement insert) throws SQLException;
-    }
-
-    /** Inserts a message, and creates the table again if it has been dropped. Returns the table. */
-    private OutboxTable write(Connection connection, boolean inTransaction, Values values) throws SQLException {
-        OutboxTable table = client.tableOf(dataSource, connection);
+    private Connection connect(String topic, boolean inTransaction) throws SQLException {
+        Connection connection = OwnStatements.connect(dataSource);
         try {
-            insert(connection, table, values);
-        } catch (SQLException e) {
-            if (!OutboxTable.isMissing(e)) {
-                throw e;
-            }
-            client.forget(dataSource);
-            if (inTransaction && !table.goesOnAfterErrors()) {
-                throw new SQLException(
-                        table.table()
-                                + " has been dropped, and the next message creates it again: repeat the transaction",
-                        "40001",
-                        e);
-            }
-            insert(connection, client.tableOf(dataSource, connection), values);
-        }
-        return table;
-    }
-
-    private static void insert(Connection connection, OutboxTable table, Values values) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(table.insert())) {
-            values.bind(insert);
-            insert.executeUpdate();
+            requireCommit(connection, topic, inTransaction);
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
         }
     }
 
@@ -211,7 +181,7 @@ final class TableOutbox implements Outbox {
 
     @Override
     public Outbox alsoWithoutTransaction() {
-        return new TableOutbox(client, dataSource, true, bodyMax, owner, notBefore);
+        return new TableOutbox(client, dataSource, afterAllCommits, true, bodyMax, owner, notBefore, chosenId);
     }
 
     @Override
@@ -219,12 +189,13 @@ final class TableOutbox implements Outbox {
         if (bytes < 1) {
             throw new IllegalArgumentException("bodyMax must be at least 1 byte, but is " + bytes);
         }
-        return new TableOutbox(client, dataSource, alone, bytes, owner, notBefore);
+        return new TableOutbox(client, dataSource, afterAllCommits, alone, bytes, owner, notBefore, chosenId);
     }
 
     @Override
     public Outbox owner(String name) {
-        return new TableOutbox(client, dataSource, alone, bodyMax, new OwnerTag(name, true), notBefore);
+        return new TableOutbox(
+                client, dataSource, afterAllCommits, alone, bodyMax, new OwnerTag(name, true), notBefore, chosenId);
     }
 
     @Override
@@ -235,7 +206,23 @@ final class TableOutbox implements Outbox {
                     + " days (DELAY_DAYS_MAX), but notBefore is " + time);
         }
         return new TableOutbox(
-                client, dataSource, alone, bodyMax, owner, time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time);
+                client,
+                dataSource,
+                afterAllCommits,
+                alone,
+                bodyMax,
+                owner,
+                time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time,
+                chosenId);
+    }
+
+    @Override
+    public Outbox id(String id) {
+        if (id.isEmpty() || id.length() > ID_MAX || !id.chars().allMatch(one -> one > ' ' && one <= '~')) {
+            throw new IllegalArgumentException("the id of a message must have 1 to " + ID_MAX
+                    + " characters (ID_MAX) of printable ASCII, without blanks");
+        }
+        return new TableOutbox(client, dataSource, afterAllCommits, alone, bodyMax, owner, notBefore, id);
     }
 
     @Override

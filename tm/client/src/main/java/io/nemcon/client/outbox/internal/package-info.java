@@ -1,7 +1,7 @@
 /**
- * The table of the outbox: how it is made and written. Those who deliver its messages know it from here.
+ * The tables of the outbox and the inbox: how they are made and written. Those who deliver messages know them from here.
  *
- * <p>May import: {@code outbox}, {@code branch}, {@code node}. Start reading at
+ * <p>May import: {@code outbox}, {@code jta}, {@code node}. Start reading at
  * {@link io.nemcon.client.outbox.internal.OutboxTable}.
  */
 @NullMarked

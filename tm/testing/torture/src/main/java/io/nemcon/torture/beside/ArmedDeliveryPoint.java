@@ -34,8 +34,12 @@ final class ArmedDeliveryPoint {
         armedPointName = point;
     }
 
+    static synchronized boolean isArmed(DeliveryPoint point) {
+        return armedPointName.equals(point.name());
+    }
+
     private static synchronized boolean disarmIfArmed(DeliveryPoint point) {
-        boolean wasArmed = armedPointName.equals(point.name());
+        boolean wasArmed = isArmed(point);
         if (wasArmed) {
             armedPointName = NO_POINT;
         }

@@ -48,7 +48,7 @@ enum KilledRole {
     static List<KilledRole> killableDuringTransaction(ParticipantKind participantKind) {
         return switch (participantKind) {
             case messages -> List.of(SENDER, CONSUMER, BROKER);
-            case outbox -> List.of(SENDER);
+            case outbox, kafka -> List.of(SENDER);
             case xa -> List.of(APP, DATABASE);
             case services -> List.of(CALLER, CALLED);
         };

@@ -66,8 +66,8 @@ public final class ParticipantCells {
                 addCells(cells, steps, role, decidedBy);
             }
         }
-        if (participantKind == ParticipantKind.outbox) {
-            for (DeliveryPoint point : DeliveryPoint.values()) {
+        for (DeliveryPoint point : DeliveryPoint.values()) {
+            if (point.isReachedWith(participantKind)) {
                 boolean inReceiver = point.name().startsWith("RECEIVER_");
                 KilledRole role = inReceiver ? KilledRole.RECEIVER : KilledRole.DELIVERER;
                 cells.add(new ParticipantCell(

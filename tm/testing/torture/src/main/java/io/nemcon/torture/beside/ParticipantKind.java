@@ -9,6 +9,8 @@ public enum ParticipantKind {
     messages,
     /** A transactional outbox, whose messages are delivered to a non-transactional receiver. */
     outbox,
+    /** Kafka, to which an outbox delivers each message once. */
+    kafka,
     /** A database that is accessed through its vendor's {@code XADataSource}. */
     xa,
     /** Another service, which joins the transaction and calls the first service back. */

@@ -14,6 +14,7 @@ interface ParticipantWork extends AutoCloseable {
         return switch (config.participantKind()) {
             case messages -> new MessageWork(config, nemcon);
             case outbox -> new OutboxWork(config, nemcon, firstDatabase);
+            case kafka -> new KafkaWork(config, nemcon, firstDatabase);
             case xa -> new XaDataSourceWork(config, nemcon);
             case services -> new ServiceCallWork(config, nemcon, firstDatabase);
         };

@@ -66,7 +66,7 @@ final class ParticipantWorld {
     /** Starts the first database, and the second one only if the transactions use it. */
     private List<BankServer> startServers(Teardown teardown) throws IOException {
         boolean needsSecondDatabase =
-                participantKind == ParticipantKind.outbox || participantKind == ParticipantKind.services;
+                participantKind != ParticipantKind.messages && participantKind != ParticipantKind.xa;
         return needsSecondDatabase
                 ? teardown.add(ServerDatabases.start(
                                 folder, DATABASE_CONNECTIONS_MAX, DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL))
@@ -74,10 +74,11 @@ final class ParticipantWorld {
                 : List.of(teardown.add(DatabaseKind.POSTGRESQL.start("bank-a", folder, DATABASE_CONNECTIONS_MAX)));
     }
 
-    private ExtraParticipant launchParticipant() throws IOException {
+    private ExtraParticipant launchParticipant() throws IOException, InterruptedException {
         return switch (participantKind) {
             case messages -> BrokerProcess.launch(folder);
             case outbox -> ReceiverProcess.launch(folder, firstDatabase());
+            case kafka -> KafkaProcess.launch(folder, firstDatabase());
             case xa -> DerbyProcess.launch(folder);
             case services -> new CalledServiceParticipant();
         };

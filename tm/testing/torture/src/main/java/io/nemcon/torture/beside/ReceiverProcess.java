@@ -102,9 +102,13 @@ final class ReceiverProcess implements ExtraParticipant {
         return process;
     }
 
-    /** Counts the rows of the outbox table, which exists only after the first message was sent. */
     @Override
     public int countPending() throws SQLException {
+        return countMessagesIn(outboxDatabase);
+    }
+
+    /** Counts the rows of the outbox table, which exists only after the first message was sent. */
+    static int countMessagesIn(BankDatabase outboxDatabase) throws SQLException {
         boolean tableExists = PlainSql.number(outboxDatabase.plain(), OUTBOX_TABLE_EXISTS_SQL) > 0;
         return tableExists
                 ? PlainSql.number(outboxDatabase.plain(), "SELECT COUNT(*) FROM nemcon_messages.nemcon_outbox")

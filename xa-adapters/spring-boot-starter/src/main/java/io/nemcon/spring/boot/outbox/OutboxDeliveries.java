@@ -6,6 +6,7 @@ import io.nemcon.agent.outbox.OutboxHealth;
 import io.nemcon.agent.outbox.OutboxMessage;
 import io.nemcon.agent.outbox.OutboxSettings;
 import io.nemcon.agent.outbox.OutboxTarget;
+import io.nemcon.agent.outbox.TransactionalTarget;
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.boot.resource.ClosedLast;
 import io.nemcon.xa.NemconDataSource;
@@ -88,7 +89,10 @@ final class OutboxDeliveries implements AutoCloseable {
         HikariDataSource pool = unwrap(database, HikariDataSource.class);
         if (pool == null || !pool.isReadOnly()) { // the messages of a replica are delivered from its primary
             String name = database.name().value();
-            OutboxDelivery delivery = OutboxDelivery.start(nemcon, name, database, new Shared(target), settings);
+            OutboxTarget own = target instanceof TransactionalTarget sessions
+                    ? (TransactionalTarget) sessions::open
+                    : new Shared(target);
+            OutboxDelivery delivery = OutboxDelivery.start(nemcon, name, database, own, settings);
             byDatabase.put(name, delivery);
             observers.forEach(observer -> observer.accept(delivery));
         }

@@ -6,6 +6,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionSystemException;
 
@@ -37,6 +38,8 @@ public final class Scope {
 
     private Runnable abandon = () -> {};
     private Consumer<RiskRefusedException> onRefusal = refusal -> {};
+
+    private Supplier<Runnable> beforeMethod = () -> () -> {};
 
     private Scope(
             TransactionManager transactions, Transaction transaction, Kind kind, String name, boolean commitsLater) {
@@ -124,6 +127,16 @@ public final class Scope {
         for (Scope scope = this; scope != null && scope.transaction.equals(transaction); scope = scope.outer) {
             scope.onRefusal.accept(refusal);
         }
+    }
+
+    /** Sets what is asked when an outermost method begins in this scope. Its answer runs after that method has failed. */
+    public void onMethod(Supplier<Runnable> listener) {
+        beforeMethod = listener;
+    }
+
+    /** Returns what to run if the outermost method that begins now marks the transaction for rollback, and has ended. */
+    public Runnable beforeMethod() {
+        return beforeMethod.get();
     }
 
     /** Takes this scope off the thread, with any that are still open inside it. Idempotent. */

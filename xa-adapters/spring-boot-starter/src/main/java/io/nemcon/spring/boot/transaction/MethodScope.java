@@ -40,6 +40,9 @@ final class MethodScope {
     /** Whether it is such a method, and has to throw if the transaction is marked for rollback during it. */
     boolean reportsRollback;
 
+    /** What the scope around it does after it has failed. */
+    Runnable afterFailure = () -> {};
+
     /** Spring takes an outermost NESTED method for a new transaction, although it only has a savepoint. */
     static boolean hasBegunTransaction(DefaultTransactionStatus status) {
         return status.isNewTransaction() && !status.isNested();

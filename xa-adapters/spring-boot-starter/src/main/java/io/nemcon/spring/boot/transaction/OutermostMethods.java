@@ -87,6 +87,9 @@ final class OutermostMethods {
         if (around != null || call != null) {
             movedCommits.watch(around == null ? "a call" : around.name(), name, definition, method, control);
         }
+        if (around != null && !onlySupports && !status.isNested()) {
+            method.afterFailure = around.beforeMethod();
+        }
         Scope.Kind kind = onlySupports ? Scope.Kind.SUPPORTS : Scope.Kind.METHOD;
         Scope scope = open(transaction, method, kind, name, endsEarly && !sharesEntities);
         scope.onAbandoned(() -> {

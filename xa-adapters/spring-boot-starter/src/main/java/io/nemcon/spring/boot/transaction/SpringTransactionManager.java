@@ -291,6 +291,7 @@ public class SpringTransactionManager extends JtaTransactionManager {
         } finally {
             method.end(false);
         }
+        method.afterFailure.run();
     }
 
     private void markRollbackOnly(DefaultTransactionStatus status) {

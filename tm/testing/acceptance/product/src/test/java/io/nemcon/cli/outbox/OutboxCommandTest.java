@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.outbox.Outbox;
+import io.nemcon.client.outbox.internal.MessageTable;
+import io.nemcon.client.outbox.internal.Outboxes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -51,14 +53,42 @@ class OutboxCommandTest {
     }
 
     private int run(String... arguments) {
+        return run(new OutboxCommand(), arguments);
+    }
+
+    private int run(Object command, String... arguments) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--url", URL, "--user", "sa"));
-        return new CommandLine(new OutboxCommand())
+        return new CommandLine(command)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(all.toArray(String[]::new));
+    }
+
+    private int offsets(String arguments) {
+        return run(new OffsetsCommand(), arguments.split(" "));
+    }
+
+    @Test
+    void aStoredOffsetIsLoweredOnlyFromWhereItWasSeen() throws Exception {
+        assertThat(offsets("list")).isEqualTo(1);
+        try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory());
+                Statement statement = open.createStatement()) {
+            Outboxes.behind(nemcon.outbox(database)).tableOf(MessageTable.Kind.OFFSETS, database, open);
+            statement.execute("INSERT INTO nemcon_consumed VALUES ('billing', 'id', 2, 'orders', 120, 0)");
+        }
+        String lower = "lower --consumer-group billing --topic orders --partition 2 --from 120 --to ";
+
+        assertThat(offsets(lower + 121)).isEqualTo(2);
+        assertThat(offsets(lower + 100)).isZero();
+        assertThat(offsets(lower + 50)).isEqualTo(1);
+
+        assertThat(offsets("list")).isZero();
+        assertThat(out.toString()).containsPattern("billing +orders +2 +100 +id");
+        assertThat(offsets("list --output json")).isZero();
+        assertThat(out.toString()).contains("\"partition\":2,\"nextOffset\":100");
     }
 
     private void refuse(String which) throws SQLException {

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads what the server knows of the tables of the connection's own database. Used once, by one thread. */
 final class Catalog {
 
+    /** Nemcon's tables that transactions write like the application's own, as a list in SQL. */
+    static final String MESSAGE_TABLES = "'nemcon_outbox', 'nemcon_inbox', 'nemcon_consumed'";
+
     private final Connection connection;
     private final Dialect dialect;
 
@@ -87,12 +90,12 @@ final class Catalog {
         return rows.isEmpty() ? null : rows.get(0);
     }
 
-    /** The application's tables, and that of its messages. */
+    /** The application's tables, and those of its messages. */
     List<String> tables() throws SQLException {
         return query(
                 "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE IN ('BASE"
-                        + " TABLE', 'SYSTEM VERSIONED') AND (TABLE_NAME NOT LIKE 'nemcon\\\\_%' OR TABLE_NAME ="
-                        + " 'nemcon_outbox') ORDER BY TABLE_NAME",
+                        + " TABLE', 'SYSTEM VERSIONED') AND (TABLE_NAME NOT LIKE 'nemcon\\\\_%' OR TABLE_NAME IN ("
+                        + MESSAGE_TABLES + ")) ORDER BY TABLE_NAME",
                 row -> row.getString(1));
     }
 

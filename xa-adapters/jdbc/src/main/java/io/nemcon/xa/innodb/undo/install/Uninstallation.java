@@ -44,7 +44,7 @@ final class Uninstallation {
             List<String> names = new ArrayList<>(catalog.query(
                     "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = ? AND"
                             + " TABLE_NAME NOT IN ('nemcon_guarded_table', 'nemcon_witness', 'nemcon_decision',"
-                            + " 'nemcon_outbox', 'nemcon_snapshot', 'nemcon_counter') AND TABLE_NAME"
+                            + " 'nemcon_snapshot', 'nemcon_counter', " + Catalog.MESSAGE_TABLES + ") AND TABLE_NAME"
                             + OURS,
                     row -> row.getString(1),
                     kind));
