@@ -1,0 +1,1 @@
+CREATE TABLE IF NOT EXISTS invoice (order_id text NOT NULL);
