@@ -154,6 +154,13 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Its hints for native images name a class that the current Kafka client lacks. The acceptance tests use it. -->
+          <classpathDependencyExcludes><exclude>org.springframework.kafka:spring-kafka</exclude></classpathDependencyExcludes>
+        </configuration>
+      </plugin>
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
