@@ -43,6 +43,8 @@
     <shedlock.version>6.6.1</shedlock.version>
     <spring-integration.version>6.5.10</spring-integration.version>
     <spring-kafka.version>3.3.16</spring-kafka.version>
+    <!-- The tests in this module run as an application without Kafka. The acceptance tests have it. -->
+    <maven.test.dependency.excludes>org.springframework.kafka:spring-kafka,io.nemcon:nemcon-kafka</maven.test.dependency.excludes>
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
     <derby.version>10.17.1.0</derby.version>
@@ -152,13 +154,6 @@
           <annotationProcessorPaths combine.children="append">
             <path><groupId>org.springframework.boot</groupId><artifactId>spring-boot-configuration-processor</artifactId><version>${spring-boot.version}</version></path>
           </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Its hints for native images name a class that the current Kafka client lacks. The acceptance tests use it. -->
-          <classpathDependencyExcludes><exclude>org.springframework.kafka:spring-kafka</exclude></classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
