@@ -97,6 +97,7 @@
                     <include>io.netty.buffer.**</include>
                     <include>io.netty.channel.**</include>
                     <include>io.netty.handler.**</include>
+                    <include>io.netty.jfr.**</include>
                     <include>io.netty.resolver.**</include>
                     <include>io.netty.util.**</include>
                   </includes>

@@ -15,6 +15,12 @@ import java.util.function.IntFunction;
 /** Opens connections to nodes. They share its event loops. Thread-safe. */
 public final class WireClient implements AutoCloseable {
 
+    static {
+        // Netty would leave a listener with Flight Recorder, which keeps a stopped web application in memory. The build
+        // renames this property with Netty's classes, so it does not reach a Netty of the application.
+        System.setProperty("io.netty.jfr.enabled", "false");
+    }
+
     private final WireClientConfig config;
     private final Dialer dialer;
     private final SharedLoops loops;
