@@ -20,6 +20,8 @@ import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the offsets of one consumer in a database, so that each record is processed once. Kafka's own committed offsets only
@@ -49,6 +51,8 @@ public final class KafkaOffsets {
             super("the stored offset of " + partition + " has changed while its records were processed", "40001");
         }
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaOffsets.class);
 
     private final Nemcon nemcon;
     private final Consumer<?, ?> consumer;
@@ -149,6 +153,14 @@ public final class KafkaOffsets {
                 return positionFor(record);
             }
             positions.put(partition, position);
+            if (record.offset() < position.next()) {
+                LOG.info(
+                        "group {} skips the offsets {} to {} of {}, which it has processed; 'nemcon offsets lower' replays them",
+                        rows.group(),
+                        record.offset(),
+                        position.next() - 1,
+                        partition);
+            }
         }
         lastSeen.put(partition, record.offset());
         return position;

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.apache.kafka.common.TopicPartition;
@@ -57,7 +58,7 @@ record OffsetRows(Outboxes client, DataSource database, String group) {
             client.forget(database);
             throw e;
         }
-        return found.get();
+        return Objects.requireNonNull(found.get());
     }
 
     /** A MySQL driver can be set to count no row that keeps its values. There the update has locked the row's gap too. */
