@@ -34,6 +34,10 @@
     <module>xa-adapters/messages</module>
     <module>xa-adapters/servlet</module>
     <module>xa-adapters/services</module>
+    <module>xa-adapters/spring</module>
+    <module>xa-adapters/jndi</module>
+    <module>xa-adapters/cdi</module>
+    <module>xa-adapters/quarkus</module>
     <module>xa-adapters/spring-boot-starter</module>
     <module>xa-adapters/kafka</module>
     <module>xa-adapters/curator</module>
@@ -132,6 +136,10 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-quarkus</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cdi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-jndi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -453,6 +461,7 @@
       <modules>
         <module>tm/testing/acceptance/end-to-end</module>
         <module>tm/testing/acceptance/frameworks</module>
+        <module>tm/testing/acceptance/quarkus</module>
         <module>tm/testing/acceptance/boot-3-parent</module>
         <module>tm/testing/acceptance/boot-4-parent</module>
         <module>tm/testing/acceptance/services</module>

@@ -59,7 +59,7 @@ build_if_necessary() {
 # Runs Maven goals on what is built. The goal jar:jar leaves the jars as they are, and tells Maven where they are.
 maven_on_build() {
     build_if_necessary
-    maven -Pclients -Dmaven.jar.forceCreation=false -Dnemcon.classArchive="$results/archive" jar:jar "$@"
+    maven -Pclients -Dmaven.jar.forceCreation=false -Dfixtures.classArchive="$results/archive" jar:jar "$@"
 }
 
 integration_test_files() {

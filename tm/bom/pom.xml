@@ -31,6 +31,10 @@
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-quarkus</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-cdi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-jndi</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-curator</artifactId><version>${project.version}</version></dependency>

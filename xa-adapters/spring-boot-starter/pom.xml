@@ -52,6 +52,7 @@
 
   <dependencies>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId></dependency>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-spring</artifactId></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-services</artifactId></dependency>
     <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-servlet</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version></dependency>

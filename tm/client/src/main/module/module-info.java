@@ -16,9 +16,11 @@ module io.nemcon.client {
     exports io.nemcon.client.incident;
     exports io.nemcon.client.internal to
             io.nemcon.agent, io.nemcon.jms, io.nemcon.kafka, io.nemcon.services, io.nemcon.servlet,
-            io.nemcon.spring.boot,
+            io.nemcon.spring, io.nemcon.spring.boot,
             io.nemcon.xa;
     exports io.nemcon.client.jta;
+    exports io.nemcon.client.jta.internal to
+            io.nemcon.jndi, io.nemcon.spring, io.nemcon.spring.boot;
     exports io.nemcon.client.lock;
     exports io.nemcon.client.metrics;
     exports io.nemcon.client.outbox;

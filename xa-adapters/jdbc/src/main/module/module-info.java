@@ -4,11 +4,13 @@ module io.nemcon.xa {
     requires transitive io.nemcon.agent;
     requires transitive com.zaxxer.hikari;
     requires io.nemcon.node;
+    requires io.nemcon.wire;
     requires java.logging;
     requires org.slf4j;
 
     // The application brings the drivers that it uses, and Hibernate.
     requires static com.h2database;
+    requires static java.naming;
     requires static mysql.connector.j;
     requires static org.hibernate.orm.core;
     requires static org.mariadb.jdbc;
@@ -16,6 +18,7 @@ module io.nemcon.xa {
 
     exports io.nemcon.xa;
     exports io.nemcon.xa.hibernate;
+    exports io.nemcon.xa.setup;
     exports io.nemcon.xa.spi;
     exports io.nemcon.xa.undo;
     exports io.nemcon.xa.undo.install;
@@ -24,9 +27,9 @@ module io.nemcon.xa {
     exports io.nemcon.xa.handle to
             io.nemcon.spring.boot;
 
-    // It also reads the statements of persistence units.
+    // The modules for Spring read the statements of persistence units.
     exports io.nemcon.xa.text to
-            io.nemcon.spring.boot;
+            io.nemcon.spring, io.nemcon.spring.boot;
 
     // Drivers make their sockets by the factory's name.
     exports io.nemcon.xa.socket to
@@ -38,6 +41,7 @@ module io.nemcon.xa {
     exports io.nemcon.xa.h2.undo to
             com.h2database;
 
+    uses java.sql.Driver;
     uses io.nemcon.xa.inventory.InventoryDialect;
     uses io.nemcon.xa.recovery.RecoveryDialect;
     uses io.nemcon.xa.spi.DatabaseAdapter;

@@ -5,8 +5,8 @@ open module io.nemcon.spring.boot {
     requires static org.jspecify;
     requires io.nemcon.services;
     requires io.nemcon.servlet;
+    requires io.nemcon.spring;
     requires transitive io.nemcon.xa;
-    requires java.management;
     requires org.slf4j;
     requires spring.aop;
     requires spring.beans;

@@ -56,6 +56,15 @@ public interface Nemcon extends AutoCloseable {
     /** Returns the JTA synchronization registry, for persistence providers. */
     TransactionSynchronizationRegistry synchronizationRegistry();
 
+    /**
+     * Makes this client the one resource of a container's transactions, as in an application server. Their commit is then
+     * Nemcon's atomic commit over all its data sources, and fails if they have any other resource. Call it once, before
+     * the first transaction.
+     */
+    default void takePartIn(TransactionManager manager, TransactionSynchronizationRegistry registry) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot take part in other transactions");
+    }
+
     /** Returns the methods that pass this process's transactions to others, and join theirs. */
     Propagation propagation();
 

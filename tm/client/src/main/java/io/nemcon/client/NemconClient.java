@@ -37,6 +37,8 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireLimits;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.credentials.SecretFile;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -235,6 +237,11 @@ final class NemconClient implements Nemcon {
     @Override
     public SynchronizationRegistry synchronizationRegistry() {
         return registry;
+    }
+
+    @Override
+    public void takePartIn(TransactionManager outer, TransactionSynchronizationRegistry outerRegistry) {
+        manager.takePartIn(outer, outerRegistry);
     }
 
     @Override

@@ -1,7 +1,4 @@
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
-  <listener>
-    <listener-class>io.nemcon.frameworks.tomcat.NemconResources</listener-class>
-  </listener>
   <servlet>
     <servlet-name>order</servlet-name>
     <servlet-class>io.nemcon.frameworks.tomcat.OrderServlet</servlet-class>

@@ -27,6 +27,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     private final ResourceName name;
     private final Enlister enlister;
+    private final @Nullable Nemcon client;
     private final RecoveryRegistrar registrar;
     private final DatabaseAccess access;
     private final AdaptedDatabase database;
@@ -76,6 +78,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
 
     NemconDataSource(
             Enlister enlister,
+            @Nullable Nemcon client,
             RecoveryRegistrar registrar,
             DatabaseAccess access,
             AdaptedDatabase database,
@@ -87,6 +90,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
         this.name = access.settings().name();
         this.access = access;
         this.enlister = enlister;
+        this.client = client;
         this.registrar = registrar;
         this.database = database;
         this.pool = pool;
@@ -115,7 +119,8 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      * @throws IllegalArgumentException if the name has another length or other characters
      */
     public static NemconDataSourceBuilder builder(Nemcon nemcon, String name) {
-        return builder(nemcon.enlister(), RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), name);
+        return new NemconDataSourceBuilder(
+                nemcon.enlister(), nemcon, RecoveryRegistrar.of(ParticipantAgent.of(nemcon)), new ResourceName(name));
     }
 
     /**
@@ -124,7 +129,12 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
      * @throws IllegalArgumentException if the name has another length or other characters
      */
     public static NemconDataSourceBuilder builder(Enlister enlister, RecoveryRegistrar registrar, String name) {
-        return new NemconDataSourceBuilder(enlister, registrar, new ResourceName(name));
+        return new NemconDataSourceBuilder(enlister, null, registrar, new ResourceName(name));
+    }
+
+    /** Returns the client that was given to {@link #builder(Nemcon, String)}; empty after the other builder. */
+    public Optional<Nemcon> client() {
+        return Optional.ofNullable(client);
     }
 
     /** The database's name in the group. */
@@ -327,6 +337,7 @@ public final class NemconDataSource implements DataSource, AutoCloseable {
             enlister.closed(name);
             database.close();
             access.close();
+            PoolHousekeeping.SHARED.onPoolClosed();
         }
     }
 

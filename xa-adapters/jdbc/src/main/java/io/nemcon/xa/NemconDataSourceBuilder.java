@@ -6,6 +6,7 @@ import com.zaxxer.hikari.util.Credentials;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.agent.ResourceAddress;
+import io.nemcon.client.Nemcon;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
@@ -63,6 +64,7 @@ public final class NemconDataSourceBuilder {
     private static final String TESTCONTAINERS_URL = "jdbc:tc:";
 
     private final Enlister enlister;
+    private final @Nullable Nemcon client;
     private final RecoveryRegistrar registrar;
     private final ResourceName name;
     private final RiskRegistry risks;
@@ -88,7 +90,9 @@ public final class NemconDataSourceBuilder {
 
     private Consumer<String> localModeListener = reason -> {};
 
-    NemconDataSourceBuilder(Enlister enlister, RecoveryRegistrar registrar, ResourceName name) {
+    NemconDataSourceBuilder(
+            Enlister enlister, @Nullable Nemcon client, RecoveryRegistrar registrar, ResourceName name) {
+        this.client = client;
         this.enlister = enlister;
         this.registrar = registrar;
         this.name = name;
@@ -429,10 +433,24 @@ public final class NemconDataSourceBuilder {
         }
         RedoShipping.requirePrivileges(settings);
         ServerTimeouts timeouts = access.serverTimeouts(database, pool);
-        String description = describe(pool, settings);
-        logWhoDecides(settings, database, Databases.limits(database, admission, timeouts));
+        Finding decidedBy = enlister.databasesDecide()
+                ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
+                : Finding.ok(DecisionCheck.DECIDED_BY_CHECK_NAME, "the group, because DecidedBy.GROUP is set");
+        boolean cannotPrepare =
+                settings.mode() == Mode.TWO_PHASE && decidedBy.words().startsWith(DecisionCheck.MUST_DECIDE);
+        String description = describe(pool, settings) + (cannotPrepare ? ", but it cannot prepare" : "");
+        logWhoDecides(settings, decidedBy, Databases.limits(database, admission, timeouts));
         NemconDataSource built = new NemconDataSource(
-                enlister, registrar, access, database, pool, admission, intactness, timeouts, transactionRequired);
+                enlister,
+                client,
+                registrar,
+                access,
+                database,
+                pool,
+                admission,
+                intactness,
+                timeouts,
+                transactionRequired);
         RecoverableResource recoverable = Databases.recoverable(database);
         if (recoverable instanceof AgentsCounters.Owner owner) {
             owner.counters().count(new CounterSteps(settings, admission.commits(), built.poolOfCounter()));
@@ -489,10 +507,7 @@ public final class NemconDataSourceBuilder {
     }
 
     /** Logs the database's only line of a normal start. It is a warning if the database can be in no transaction with others. */
-    private void logWhoDecides(AdapterSettings settings, AdaptedDatabase database, String limits) throws SQLException {
-        Finding decidedBy = enlister.databasesDecide()
-                ? Objects.requireNonNullElse(database.whoDecides(), DecisionCheck.NEVER_LAST_RESOURCE)
-                : Finding.ok(DecisionCheck.DECIDED_BY_CHECK_NAME, "the group, because DecidedBy.GROUP is set");
+    private void logWhoDecides(AdapterSettings settings, Finding decidedBy, String limits) {
         if (settings.isOnlyResource() && settings.mode() != Mode.UNDO) {
             LOG.info(
                     "resource {}: it is the application's only resource, and takes part in {} mode",

@@ -1,8 +1,10 @@
 package io.nemcon.xa;
 
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -22,24 +24,52 @@ final class PoolHousekeeping extends ScheduledThreadPoolExecutor {
     static final PoolHousekeeping SHARED = new PoolHousekeeping();
 
     private static final long IDLE_SECONDS = 2;
+    private static final Duration END_TIMEOUT = Duration.ofMillis(200);
+
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     /** Limited by the number of tasks: one for each pool, and up to three for each connection. */
-    private final Executor workers = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor workers = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), named("nemcon-pool-task"));
 
     PoolHousekeeping() {
-        super(1, named("nemcon-pool-timer"));
+        super(1);
+        setThreadFactory(named("nemcon-pool-timer"));
         setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         allowCoreThreadTimeOut(true);
     }
 
-    private static ThreadFactory named(String name) {
+    private ThreadFactory named(String name) {
         return work -> {
             Thread thread = new Thread(null, work, name, 0, false);
+            threads.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
+            threads.add(thread);
             thread.setDaemon(true);
             thread.setContextClassLoader(PoolHousekeeping.class.getClassLoader()); // it outlives the first pool's owner
             return thread;
         };
+    }
+
+    /** Ends the threads at once if no pool is left, because a container looks for them when an application has stopped. */
+    synchronized void onPoolClosed() {
+        if (!getQueue().isEmpty()) {
+            return;
+        }
+        setIdleMillis(1);
+        try {
+            for (Thread thread : threads) {
+                thread.join(END_TIMEOUT.toMillis());
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            setIdleMillis(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
+        }
+    }
+
+    private void setIdleMillis(long millis) {
+        setKeepAliveTime(millis, TimeUnit.MILLISECONDS);
+        workers.setKeepAliveTime(millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

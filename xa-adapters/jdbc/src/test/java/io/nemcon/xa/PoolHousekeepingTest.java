@@ -39,6 +39,18 @@ class PoolHousekeepingTest {
     }
 
     @Test
+    void itsThreadsHaveEndedWhenTheLastPoolIsClosed() {
+        CompletableFuture<Thread> worker = new CompletableFuture<>();
+        housekeeping.execute(() -> worker.complete(Thread.currentThread()));
+        Thread thread = worker.join();
+        await().atMost(SOON).until(() -> thread.getState() != Thread.State.RUNNABLE);
+
+        housekeeping.onPoolClosed();
+
+        assertThat(thread.isAlive()).isFalse();
+    }
+
+    @Test
     void aClosedPoolLeavesNoTask() {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl("jdbc:h2:mem:housekeeping");

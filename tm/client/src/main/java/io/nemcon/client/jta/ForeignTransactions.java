@@ -66,7 +66,7 @@ final class ForeignTransactions implements WriteChecks.OutsideTransaction {
                         RiskKind.FOREIGN_TRANSACTION,
                         resource,
                         "A thread writes to " + resource + " in a transaction of " + manager.name()
-                                + ", which Nemcon's resources do not join, so the write would survive its rollback");
+                                + ", which this connection has not joined, so the write would survive its rollback");
             }
         }
     }

@@ -36,6 +36,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -293,6 +294,14 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         return new IllegalStateException("the thread has no transaction " + purpose
                 + ": none was begun on it, or it was ended already. To move a transaction between threads, call"
                 + " suspend() on the old thread and resume() on the new one");
+    }
+
+    /** See {@link OuterTransactions}. */
+    public void takePartIn(TransactionManager outer, TransactionSynchronizationRegistry registry) {
+        if (outer instanceof NemconTransactionManager || registry instanceof SynchronizationRegistry) {
+            throw new IllegalArgumentException("give the container's transaction manager and registry, not Nemcon's");
+        }
+        threadTransactions.followOuterTransactions(new OuterTransactions(this, outer, registry));
     }
 
     ThreadTransactions threadTransactions() {

@@ -51,7 +51,8 @@ public enum RiskKind {
     FOREIGN_TRANSACTION(
             "The thread's transaction belongs to another transaction manager, such as an application server's, so"
                     + " that each statement on Nemcon's data source commits at once.",
-            "Begin the transaction with Nemcon's manager."),
+            "Let Nemcon take part in that manager's transactions, and take connections inside them. Or begin the"
+                    + " transaction with Nemcon's manager."),
     /** {@code library-commit} */
     LIBRARY_COMMIT(
             "Code has called `commit()` on a connection of a transaction and has ignored the refusal, so that"

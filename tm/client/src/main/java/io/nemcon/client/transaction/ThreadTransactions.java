@@ -5,10 +5,24 @@ import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.session.LockClaim;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.LockWant;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of each thread, and the timeout that the thread asked for. Thread-safe. */
 public final class ThreadTransactions {
+
+    /** The place of a thread's transaction while that thread works in a transaction of another manager. */
+    public interface Association {
+
+        @Nullable
+        GlobalTransaction transaction();
+
+        void setTransaction(@Nullable GlobalTransaction transaction);
+
+        /** Returns why nothing may be done without a transaction; null if it may. */
+        @Nullable
+        String refusal();
+    }
 
     /**
      * Each thread's transaction. Not static, because a thread may have one transaction for each client. Null between
@@ -30,6 +44,13 @@ public final class ThreadTransactions {
     /** The distributed locks that threads hold; null until {@link #deferUnlocksUntilCompletion} is called. */
     private volatile @Nullable ThreadHolds locks;
 
+    private volatile Supplier<@Nullable Association> outer = () -> null;
+
+    /** @param associations returns null for a thread that has no transaction of the other manager */
+    public void followOuterTransactions(Supplier<@Nullable Association> associations) {
+        outer = associations;
+    }
+
     /** Makes locks that a thread unlocks during a transaction stay held until that transaction completes. */
     public void deferUnlocksUntilCompletion(ThreadHolds holds) {
         locks = holds;
@@ -50,13 +71,26 @@ public final class ThreadTransactions {
      * received is dissociated first.
      */
     public @Nullable GlobalTransaction current() {
-        GlobalTransaction transaction = transactions.get();
+        Association association = outer.get();
+        GlobalTransaction transaction = get(association);
         if (transaction != null && transaction.isResultDelivered()) {
             transaction.metrics().left();
-            transactions.set(null);
+            set(association, null);
             return null;
         }
         return transaction;
+    }
+
+    private @Nullable GlobalTransaction get(@Nullable Association association) {
+        return association == null ? transactions.get() : association.transaction();
+    }
+
+    private void set(@Nullable Association association, @Nullable GlobalTransaction transaction) {
+        if (association == null) {
+            transactions.set(transaction);
+        } else {
+            association.setTransaction(transaction);
+        }
     }
 
     /**
@@ -69,8 +103,9 @@ public final class ThreadTransactions {
 
     /** Sets the calling thread's transaction; null for none. */
     public void setCurrent(@Nullable GlobalTransaction transaction) {
-        GlobalTransaction previous = transactions.get();
-        transactions.set(transaction);
+        Association association = outer.get();
+        GlobalTransaction previous = get(association);
+        set(association, transaction);
         if (previous != transaction) {
             notifyMetricsOfSwitch(previous, transaction);
         }
@@ -116,7 +151,8 @@ public final class ThreadTransactions {
     }
 
     public @Nullable String workRefusalReason() {
-        return workRefusalReasons.get();
+        Association association = outer.get();
+        return association == null ? workRefusalReasons.get() : association.refusal();
     }
 
     public int timeoutSeconds() {

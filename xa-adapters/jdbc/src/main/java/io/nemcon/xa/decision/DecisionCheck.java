@@ -22,7 +22,8 @@ public final class DecisionCheck {
     /** How that finding begins for a database that can neither prepare nor decide. */
     public static final String NO_DATABASE = "no database";
 
-    private static final String MUST_DECIDE = "this database (last resource commit), because it can't prepare. That is"
+    /** How it begins for a database that decides because it cannot prepare. */
+    public static final String MUST_DECIDE = "this database (last resource commit), because it can't prepare. That is"
             + " weaker than a decision by the group: while it is unreachable, transactions in doubt keep their locks in"
             + " the other databases. ";
 

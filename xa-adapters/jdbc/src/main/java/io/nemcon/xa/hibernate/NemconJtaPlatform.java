@@ -9,7 +9,8 @@ import jakarta.transaction.UserTransaction;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 
 /**
- * Gives Hibernate access to Nemcon's transactions, as the value of {@code hibernate.transaction.jta.platform}. Sessions
+ * Gives Hibernate access to Nemcon's transactions. A JTA unit with a {@code NemconDataSource} gets it by itself. Other units
+ * need an instance as the value of {@code hibernate.transaction.jta.platform}. Sessions
  * flush in interposed synchronizations, so after those that the application has registered itself. Thread-safe.
  */
 public final class NemconJtaPlatform implements JtaPlatform {

@@ -5,7 +5,7 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.spring.boot.datasource.PrimaryDatabase;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.util.Objects;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;

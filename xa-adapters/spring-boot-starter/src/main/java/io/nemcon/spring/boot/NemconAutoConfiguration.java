@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.client.jta.internal.UnfinishedTransactions;
 import io.nemcon.client.lock.LockingTransaction;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.spring.boot.NemconProperties.OwnManagers;
@@ -13,26 +14,25 @@ import io.nemcon.spring.boot.datasource.OnlyResource;
 import io.nemcon.spring.boot.datasource.OwnDataSources;
 import io.nemcon.spring.boot.datasource.PropertyNames;
 import io.nemcon.spring.boot.datasource.ShardedDatabase;
-import io.nemcon.spring.boot.jpa.PersistenceUnits;
-import io.nemcon.spring.boot.jpa.SharedConnections;
 import io.nemcon.spring.boot.ledger.AbandonedLedgers;
 import io.nemcon.spring.boot.ledger.LedgerFolders;
 import io.nemcon.spring.boot.ledger.NeedlessLedger;
 import io.nemcon.spring.boot.locking.TransactionLockPostProcessor;
 import io.nemcon.spring.boot.migration.BootMigrations;
 import io.nemcon.spring.boot.migration.Migrations;
-import io.nemcon.spring.boot.mybatis.SqlSessionFactories;
 import io.nemcon.spring.boot.resource.ClosedLast;
 import io.nemcon.spring.boot.resource.Recoverables;
 import io.nemcon.spring.boot.resource.ResourceNames;
-import io.nemcon.spring.boot.risk.UnfinishedTransactions;
 import io.nemcon.spring.boot.risk.WatchedAsyncMethods;
 import io.nemcon.spring.boot.risk.WatchedJobs;
 import io.nemcon.spring.boot.risk.WatchedRequests;
-import io.nemcon.spring.boot.routing.Routers;
-import io.nemcon.spring.boot.transaction.JdbcManagerAdapter;
-import io.nemcon.spring.boot.transaction.JoiningManagers;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.jpa.PersistenceUnits;
+import io.nemcon.spring.jpa.SharedConnections;
+import io.nemcon.spring.mybatis.SqlSessionFactories;
+import io.nemcon.spring.routing.Routers;
+import io.nemcon.spring.transaction.JdbcManagerAdapter;
+import io.nemcon.spring.transaction.JoiningManagers;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ public class NemconAutoConfiguration {
 
     @Bean
     UnfinishedTransactions nemconUnfinishedTransactions(Nemcon nemcon) {
-        return new UnfinishedTransactions(nemcon);
+        return new UnfinishedTransactions(nemcon.transactionManager(), nemcon.risks());
     }
 
     @Bean

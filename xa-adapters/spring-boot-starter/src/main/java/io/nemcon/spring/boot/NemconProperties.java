@@ -4,14 +4,15 @@ import io.nemcon.client.DecidedBy;
 import io.nemcon.client.NemconConfig;
 import io.nemcon.client.risk.RiskPolicy;
 import io.nemcon.spring.boot.datasource.DatabaseProperties;
+import io.nemcon.xa.setup.NemconSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -322,63 +323,30 @@ public class NemconProperties {
      *     is
      */
     NemconConfig config(String application, Supplier<Path> own) {
-        NemconConfig config = ledger(own).decidedBy(decidedBy).risks(risks);
-        config = set("accepted-risks", config::acceptedRisks, acceptedRisks);
-        config = set("name", config::name, name == null ? application : name);
-        config = set("transaction-timeout", config::transactionTimeout, transactionTimeout);
-        config = set("request-timeout", config::requestTimeout, requestTimeout);
-        config = set("session-ttl", config::sessionTtl, sessionTtl);
-        config = set("close-timeout", config::closeTimeout, closeTimeout);
-        config = set("transactions-max", config::transactionsMax, transactionsMax);
-        config = set("branches-max", config::branchesMax, branchesMax);
-        config = set("threads-max", config::threadsMax, threadsMax);
-        if (!readFrom.isEmpty()) {
-            config = set("read-from", config::readFrom, String.join(",", readFrom));
-        }
-        if (secret != null) {
-            config = config.secret(secret);
-        }
-        if (secretFile != null) {
-            config = set("secret-file", config::secretFile, secretFile);
-        }
-        if (trust != null) {
-            config = config.trust(trust);
-        }
-        if (certificate != null && privateKey != null) {
-            config = config.clientCertificate(certificate, privateKey);
-        } else if (certificate != null || privateKey != null) {
-            throw new IllegalArgumentException(
-                    "nemcon.certificate and nemcon.private-key must be set together, but only one of them is set");
-        }
-        return config;
-    }
-
-    private static <T> NemconConfig set(String property, Function<T, NemconConfig> setter, T value) {
-        try {
-            return setter.apply(value);
-        } catch (IllegalArgumentException refused) {
-            throw new IllegalArgumentException("nemcon." + property + ": " + refused.getMessage(), refused);
-        }
-    }
-
-    private NemconConfig ledger(Supplier<Path> own) {
-        String nodes = group == null ? null : String.join(",", group);
-        if (nodes != null && nodes.isBlank()) { // an unset variable must not silently give each instance its own ledger
-            throw new IllegalArgumentException(
-                    "nemcon.group is empty: set it to the nodes of the group, comma-separated"
-                            + " host:port, or remove the property to use an embedded ledger");
-        }
-        if (nodes != null) {
-            return NemconConfig.group(nodes);
-        }
-        if (inMemory && folder == null) { // a test may inherit the secret without the group
-            return NemconConfig.inMemory();
-        }
-        if (secret != null || secretFile != null) {
-            throw new IllegalArgumentException("nemcon." + (secret != null ? "secret" : "secret-file")
-                    + " is set, but nemcon.group is not: set nemcon.group to the nodes of the group, or remove the"
-                    + " secret to use an embedded ledger");
-        }
-        return NemconConfig.embedded(folder != null ? folder : own.get());
+        Map<String, @Nullable Object> values = new HashMap<>();
+        values.put("group", group == null ? null : String.join(",", group));
+        values.put("folder", folder);
+        values.put("in-memory", inMemory);
+        values.put("name", name == null ? application : name);
+        values.put("decided-by", decidedBy);
+        values.put("risks", risks);
+        values.put("accepted-risks", acceptedRisks.isEmpty() ? null : String.join(",", acceptedRisks));
+        values.put("transaction-timeout", transactionTimeout);
+        values.put("request-timeout", requestTimeout);
+        values.put("session-ttl", sessionTtl);
+        values.put("close-timeout", closeTimeout);
+        values.put("transactions-max", transactionsMax);
+        values.put("branches-max", branchesMax);
+        values.put("threads-max", threadsMax);
+        values.put("read-from", readFrom.isEmpty() ? null : String.join(",", readFrom));
+        values.put("secret", secret);
+        values.put("secret-file", secretFile);
+        values.put("trust", trust);
+        values.put("certificate", certificate);
+        values.put("private-key", privateKey);
+        Map<String, String> texts = new HashMap<>();
+        values.forEach((key, value) ->
+                Optional.ofNullable(value).ifPresent(set -> texts.put("nemcon." + key, set.toString())));
+        return NemconSettings.of(texts).client(own);
     }
 }

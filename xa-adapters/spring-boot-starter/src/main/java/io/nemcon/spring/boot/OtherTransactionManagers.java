@@ -5,7 +5,7 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.boot.NemconProperties.OwnManagers;
 import io.nemcon.spring.boot.datasource.DeclaredResources;
-import io.nemcon.spring.boot.transaction.JoiningManagers;
+import io.nemcon.spring.transaction.JoiningManagers;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Map;

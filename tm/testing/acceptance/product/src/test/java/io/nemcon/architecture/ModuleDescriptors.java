@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ record ModuleDescriptors(Map<String, Map<String, Set<String>>> modules) {
     String moduleOf(String packageName) {
         return modules.keySet().stream()
                 .filter(module -> packageName.equals(module) || packageName.startsWith(module + "."))
-                .findFirst()
+                .max(Comparator.comparingInt(String::length))
                 .orElse(null);
     }
 

@@ -71,7 +71,7 @@ class ModulesTest {
             .whereLayer("agent")
             .mayOnlyAccessLayers("core", "node", "wire", "client")
             .whereLayer("xa")
-            .mayOnlyAccessLayers("core", "node", "client", "agent")
+            .mayOnlyAccessLayers("core", "node", "wire", "client", "agent")
             .whereLayer("demo")
             .mayNotBeAccessedByAnyLayer()
             .ensureAllClassesAreContainedInArchitecture()

@@ -23,6 +23,7 @@ class TestEquipmentIT {
                             "tm/testing/acceptance/discovery/pom.xml",
                             "tm/testing/acceptance/discovery-boot-4/pom.xml",
                             "tm/testing/acceptance/dubbo/pom.xml",
+                            "tm/testing/acceptance/frameworks/pom.xml",
                             "tm/testing/acceptance/seata/pom.xml",
                             "tm/testing/acceptance/spring-cloud-zookeeper/pom.xml",
                             "tm/testing/acceptance/zookeeper/pom.xml"),

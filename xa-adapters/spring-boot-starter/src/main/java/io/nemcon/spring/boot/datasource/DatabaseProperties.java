@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.datasource;
 
 import com.zaxxer.hikari.HikariConfig;
-import io.nemcon.spring.boot.routing.Routing;
+import io.nemcon.spring.routing.Routing;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.nemcon.spring.boot.datasource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.spring.boot.resource.ResourceNames;
-import io.nemcon.spring.boot.routing.Router;
+import io.nemcon.spring.routing.Router;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.datasource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.spring.boot.failure.NameTakenException;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import io.nemcon.xa.NemconDataSource;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.datasource;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.nemcon.spring.boot.routing.Router;
+import io.nemcon.spring.routing.Router;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.datasource;
 
 import com.zaxxer.hikari.HikariConfig;
-import io.nemcon.spring.boot.routing.Router;
+import io.nemcon.spring.routing.Router;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import java.sql.SQLException;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.nemcon.spring.boot.datasource;
 
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

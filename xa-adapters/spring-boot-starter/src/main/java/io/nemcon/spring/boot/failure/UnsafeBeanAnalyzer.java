@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.failure;
 
+import io.nemcon.spring.failure.UnsafeBeanException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

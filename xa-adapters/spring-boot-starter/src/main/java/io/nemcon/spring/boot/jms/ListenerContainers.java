@@ -7,8 +7,8 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
-import io.nemcon.spring.boot.transaction.JoiningManagers;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.transaction.JoiningManagers;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Topic;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.jms;
 
 import io.nemcon.client.risk.RiskRefusedException;
-import io.nemcon.spring.boot.scope.Scope;
+import io.nemcon.spring.scope.Scope;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.nemcon.spring.boot.kafka;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.kafka.KafkaOffsets;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.failure.UnsafeBeanException;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import io.nemcon.xa.NemconDataSource;
 import java.sql.SQLException;
 import java.util.stream.Stream;

@@ -1,13 +1,15 @@
 package io.nemcon.spring.boot.kafka;
 
 import io.nemcon.kafka.KafkaOffsets;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -34,6 +36,8 @@ import org.springframework.kafka.listener.adapter.AsyncRepliesAware;
 final class KafkaListeners extends KafkaListenerEndpointRegistry {
 
     private static final String EXCEPT = "nemcon.kafka.except";
+
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaListeners.class);
 
     private final BeanFactory beans;
 
@@ -88,6 +92,10 @@ final class KafkaListeners extends KafkaListenerEndpointRegistry {
                 Objects.requireNonNullElseGet(container.getCommonErrorHandler(), DefaultErrorHandler::new);
         container.setCommonErrorHandler(
                 (CommonErrorHandler) advised(handler, new ErrorHandlerAdvice(transactions, handler)));
+        LOG.info(
+                "the Kafka listener '{}' of group {} processes each record exactly once",
+                endpoint.getId(),
+                container.getGroupId());
         return container;
     }
 

@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.kafka;
 
 import io.nemcon.kafka.KafkaOutbox;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.kafka;
 
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.kafka.KafkaOffsets;
-import io.nemcon.spring.boot.scope.Scope;
+import io.nemcon.spring.scope.Scope;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.nemcon.spring.boot.locking;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.lock.LockException;
-import io.nemcon.spring.boot.scope.BoundResource;
+import io.nemcon.spring.scope.BoundResource;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.SystemException;

@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.locking;
 
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.DateTimeException;

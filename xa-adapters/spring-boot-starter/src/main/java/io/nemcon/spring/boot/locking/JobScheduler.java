@@ -1,9 +1,9 @@
 package io.nemcon.spring.boot.locking;
 
 import io.nemcon.client.Nemcon;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.lock.ScheduledOnce;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.failure.UnsafeBeanException;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;

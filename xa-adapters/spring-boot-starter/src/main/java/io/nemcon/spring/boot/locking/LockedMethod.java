@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.locking;
 
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.lock.TransactionLock;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.nemcon.spring.boot.locking;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.lock.LockingTransaction;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
 import io.nemcon.spring.boot.lock.TransactionLock;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;

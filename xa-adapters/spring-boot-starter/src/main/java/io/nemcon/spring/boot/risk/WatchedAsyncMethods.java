@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.risk;
 
+import io.nemcon.client.jta.internal.UnfinishedTransactions;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
+import io.nemcon.client.jta.internal.UnfinishedTransactions;
 import io.nemcon.client.risk.RiskKind;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -1,5 +1,6 @@
 package io.nemcon.spring.boot.risk;
 
+import io.nemcon.client.jta.internal.UnfinishedTransactions;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

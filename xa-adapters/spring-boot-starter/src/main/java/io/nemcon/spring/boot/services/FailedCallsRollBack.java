@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.services;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
-import io.nemcon.spring.boot.joined.JoinedSynchronization;
+import io.nemcon.spring.joined.JoinedSynchronization;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

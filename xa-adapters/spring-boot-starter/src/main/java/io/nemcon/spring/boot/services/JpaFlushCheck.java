@@ -1,8 +1,8 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.routing.RoutedDataSource;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.failure.UnsafeBeanException;
+import io.nemcon.spring.routing.RoutedDataSource;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import org.springframework.beans.factory.ListableBeanFactory;

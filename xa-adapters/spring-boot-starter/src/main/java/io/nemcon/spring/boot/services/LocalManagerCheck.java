@@ -1,7 +1,7 @@
 package io.nemcon.spring.boot.services;
 
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
-import io.nemcon.spring.boot.transaction.JoiningManagers;
+import io.nemcon.spring.failure.UnsafeBeanException;
+import io.nemcon.spring.transaction.JoiningManagers;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;

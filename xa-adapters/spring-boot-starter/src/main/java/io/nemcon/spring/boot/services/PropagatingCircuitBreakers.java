@@ -2,7 +2,7 @@ package io.nemcon.spring.boot.services;
 
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.ThreadHandOff;
-import io.nemcon.spring.boot.failure.UnsafeBeanException;
+import io.nemcon.spring.failure.UnsafeBeanException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;

@@ -3,22 +3,31 @@ package io.nemcon.frameworks.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.cdi.NemconExtension;
 import io.nemcon.frameworks.testkit.OnTwoDatabases;
 import io.nemcon.frameworks.testkit.TwoDatabases;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
+import jakarta.enterprise.util.TypeLiteral;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.TransactionalException;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -52,10 +61,6 @@ class CdiIT {
         void order() throws SQLException {
             write(orders, "INSERT INTO item_ordered(item) VALUES (42)");
             write(stock, "UPDATE item SET pieces = pieces - 1");
-        }
-
-        void orderWithoutTheAnnotation() throws SQLException {
-            write(orders, "INSERT INTO item_ordered(item) VALUES (42)");
         }
 
         private static void write(DataSource database, String sql) throws SQLException {
@@ -97,12 +102,12 @@ class CdiIT {
     @BeforeEach
     void start(TwoDatabases databases, @TempDir Path folder) {
         System.setProperty("nemcon.folder", folder.toString());
-        System.setProperty("orders.url", databases.url("orders"));
-        System.setProperty("stock.url", databases.url("stock"));
+        System.setProperty("nemcon.datasource.orders.url", databases.url("orders"));
+        System.setProperty("nemcon.datasource.stock.url", databases.url("stock"));
         container = SeContainerInitializer.newInstance()
                 .disableDiscovery()
-                .addBeanClasses(NemconBeans.class, Shop.class, Caller.class, Calls.class)
-                .addBeanClasses(TransactionalInterceptor.class.getClasses())
+                .addBeanClasses(Shop.class, Caller.class, Calls.class, Observers.class, Basket.class)
+                .addExtensions(new NemconExtension())
                 .initialize();
         shop = container.select(Shop.class).get();
         caller = container.select(Caller.class).get();
@@ -116,7 +121,8 @@ class CdiIT {
     @AfterEach
     void stop() {
         container.close();
-        List.of("nemcon.folder", "orders.url", "stock.url").forEach(System::clearProperty);
+        List.of("nemcon.folder", "nemcon.datasource.orders.url", "nemcon.datasource.stock.url")
+                .forEach(System::clearProperty);
     }
 
     @Test
@@ -165,12 +171,81 @@ class CdiIT {
         });
     }
 
-    /** The same happens under the transactions of another manager, such as that of Quarkus. */
+    @ApplicationScoped
+    static class Observers {
+
+        void before(@Observes(during = TransactionPhase.BEFORE_COMPLETION) List<String> told) {
+            told.add("before");
+        }
+
+        void success(@Observes(during = TransactionPhase.AFTER_SUCCESS) List<String> told, Shop shop)
+                throws SQLException {
+            shop.order();
+            told.add("success");
+        }
+
+        void failure(@Observes(during = TransactionPhase.AFTER_FAILURE) List<String> told) {
+            told.add("failure");
+        }
+    }
+
+    private void fire(List<String> told) {
+        container
+                .getBeanManager()
+                .getEvent()
+                .select(new TypeLiteral<List<String>>() {})
+                .fire(told);
+    }
+
     @Test
-    void workOutsideOfNemconsTransactionsIsRefused() {
-        assertThatThrownBy(shop::orderWithoutTheAnnotation)
-                .isInstanceOfSatisfying(
-                        SQLException.class,
-                        refused -> assertThat(refused.getSQLState()).isEqualTo("25000"));
+    void observersRunInTheirPhaseAndMayBeginTransactions(TwoDatabases databases) throws Exception {
+        List<String> committed = new ArrayList<>();
+        List<String> rolledBack = new ArrayList<>();
+
+        caller.required(() -> {
+            fire(committed);
+            committed.add("method");
+        });
+        assertThatThrownBy(() -> caller.required(() -> {
+                    fire(rolledBack);
+                    throw new IllegalStateException("on purpose");
+                }))
+                .hasMessage("on purpose");
+
+        assertThat(committed).containsExactly("method", "before", "success");
+        assertThat(rolledBack).containsExactly("failure");
+        assertThat(databases.ordersCommitted()).isEqualTo(1);
+    }
+
+    @TransactionScoped
+    static class Basket implements Serializable {
+
+        private static final long serialVersionUID = 1L;
+
+        private final ArrayList<String> items = new ArrayList<>();
+
+        List<String> items() {
+            return items;
+        }
+
+        @PreDestroy
+        void destroy() {
+            items.add("destroyed");
+        }
+    }
+
+    @Test
+    void eachTransactionHasItsOwnInstanceOfAScopedBean() throws Exception {
+        Basket basket = container.select(Basket.class).get();
+        List<List<String>> seen = new ArrayList<>();
+
+        caller.required(() -> {
+            basket.items().add("outer");
+            calls.requiresNew(() -> seen.add(basket.items()));
+            seen.add(basket.items());
+        });
+
+        assertThat(seen).containsExactly(List.of("destroyed"), List.of("outer", "destroyed"));
+        assertThatThrownBy(basket::items).isInstanceOf(ContextNotActiveException.class);
     }
 }

@@ -44,8 +44,8 @@ class HibernateIT {
 
     @BeforeAll
     void openUnits() {
-        orders = PersistenceUnit.open(databases.nemcon(), "orders", databases.orders(), ItemOrdered.class);
-        stock = PersistenceUnit.open(databases.nemcon(), "stock", databases.stock(), Item.class);
+        orders = PersistenceUnit.open("orders", databases.orders(), ItemOrdered.class);
+        stock = PersistenceUnit.open("stock", databases.stock(), Item.class);
     }
 
     @AfterAll

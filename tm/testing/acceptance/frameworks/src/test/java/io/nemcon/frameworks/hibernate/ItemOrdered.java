@@ -11,7 +11,7 @@ import jakarta.persistence.Table;
 /** An order; its ids come from a sequence, fifty at a time. */
 @Entity
 @Table(name = "item_ordered")
-class ItemOrdered {
+public class ItemOrdered {
 
     @Id
     @GeneratedValue(strategy = GenerationType.SEQUENCE, generator = "order_ids")
@@ -26,7 +26,7 @@ class ItemOrdered {
 
     protected ItemOrdered() {}
 
-    ItemOrdered(int item) {
+    public ItemOrdered(int item) {
         this.item = item;
     }
 

@@ -69,7 +69,7 @@ public final class TwoDatabases implements AutoCloseable {
 
     static TwoDatabases open() throws IOException, SQLException {
         PostgresServer server = PostgresServer.builder()
-                .setting("max_connections", "64")
+                .setting("max_connections", "128")
                 .setting("max_prepared_transactions", "64")
                 .start();
         return new TwoDatabases(Files.createTempDirectory("nemcon-frameworks"), server);

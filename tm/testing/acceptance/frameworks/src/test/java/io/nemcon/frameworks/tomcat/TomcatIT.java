@@ -1,11 +1,18 @@
 package io.nemcon.frameworks.tomcat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.NemconConfig;
+import io.nemcon.frameworks.contract.Integration;
 import io.nemcon.frameworks.testkit.OnTwoDatabases;
 import io.nemcon.frameworks.testkit.TwoDatabases;
+import jakarta.servlet.GenericServlet;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.transaction.UserTransaction;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +20,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import javax.naming.InitialContext;
+import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.scan.StandardJarScanner;
 import org.junit.jupiter.api.Test;
@@ -32,9 +42,11 @@ class TomcatIT {
                 "shop.password", "unused",
                 "nemcon.folder", ledger.toString());
         settings.forEach(System::setProperty);
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
         Tomcat tomcat = deploy(folder);
         try {
             tomcat.start();
+            assertThat(post(tomcat, "/careless")).isEqualTo(200);
             assertThat(order(tomcat)).isEqualTo(200);
             assertThat(databases.ordersCommitted()).isEqualTo(1);
             assertThat(databases.piecesCommitted()).isEqualTo(TwoDatabases.PIECES - 1);
@@ -48,15 +60,20 @@ class TomcatIT {
             settings.keySet().forEach(System::clearProperty);
         }
 
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(
+                        thread -> !before.contains(thread) && thread.getName().matches("(?i).*(nemcon|hikari).*"))
+                .isEmpty());
         // The folder belongs to one client at a time, so this fails unless the web application has closed its own.
         Nemcon.open(NemconConfig.embedded(ledger)).close();
     }
 
     @Test
-    void theManualShowsThisContextFile() throws Exception {
+    void theManualShowsTheseFiles() throws Exception {
         assertThat(Path.of("../../../../docs/guides/frameworks.md"))
                 .content()
-                .contains(Files.readString(WEBAPP.resolve("META-INF/context.xml")));
+                .contains(Files.readString(WEBAPP.resolve("META-INF/context.xml")))
+                .contains(Files.readString(WEBAPP.resolve("WEB-INF/jetty-ee11-env.xml")));
     }
 
     private static Tomcat deploy(Path folder) {
@@ -64,17 +81,42 @@ class TomcatIT {
         tomcat.setBaseDir(folder.toString());
         tomcat.setPort(0);
         tomcat.getConnector().setProperty("address", "127.0.0.1");
+        tomcat.getConnector().setProperty("maxThreads", "1"); // Each request gets what the last one has left.
         tomcat.enableNaming();
         tomcat.setAddDefaultWebXmlToWebapp(false);
         StandardJarScanner noJars = new StandardJarScanner();
         noJars.setScanClassPath(false);
-        tomcat.addWebapp("", WEBAPP.toString()).setJarScanner(noJars);
+        Context application = tomcat.addWebapp("", WEBAPP.toString());
+        application.setJarScanner(noJars);
+        Tomcat.addServlet(application, "careless", Careless.class.getName());
+        application.addServletMappingDecoded("/careless", "careless");
         return tomcat;
     }
 
+    /** Leaves its transaction open. */
+    @SuppressWarnings({"serial", "BanJNDI"}) // The names are constants, and local to the container.
+    public static final class Careless extends GenericServlet {
+
+        @Override
+        public void service(ServletRequest request, ServletResponse response) throws ServletException {
+            try {
+                InitialContext.<UserTransaction>doLookup("java:comp/UserTransaction")
+                        .begin();
+                Integration.execute(
+                        InitialContext.doLookup("java:comp/env/jdbc/orders"),
+                        "INSERT INTO item_ordered(item) VALUES (1)");
+            } catch (Exception failed) {
+                throw new ServletException(failed);
+            }
+        }
+    }
+
     private static int order(Tomcat tomcat) throws Exception {
-        URI order = URI.create(
-                "http://127.0.0.1:" + tomcat.getConnector().getLocalPort() + "/order?item=" + TwoDatabases.ITEM);
+        return post(tomcat, "/order?item=" + TwoDatabases.ITEM);
+    }
+
+    private static int post(Tomcat tomcat, String path) throws Exception {
+        URI order = URI.create("http://127.0.0.1:" + tomcat.getConnector().getLocalPort() + path);
         HttpRequest request = HttpRequest.newBuilder(order)
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();

@@ -15,7 +15,7 @@ import io.nemcon.boot.comparison.Comparison.Run;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.ResourceName;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

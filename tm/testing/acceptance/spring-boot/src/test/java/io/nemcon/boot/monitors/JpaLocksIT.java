@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.risk.RiskRefusedException;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.spring.boot.transaction.SpringTransactionManager;
+import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;

@@ -86,8 +86,7 @@ class RoutersIT {
     })
     void anIgnoredSwitchStaysWhereTheTransactionBeganAndIsLoggedOnce(
             String property, String why, CapturedOutput output) {
-        try (Shop shop =
-                start(Pools.dynamic(targets()), property, "logging.level.io.nemcon.spring.boot.routing=info")) {
+        try (Shop shop = start(Pools.dynamic(targets()), property, "logging.level.io.nemcon.spring.routing=info")) {
             switchAndReturn(shop);
             shop.inTransaction(() -> Pools.under("second", shop::count));
         }
@@ -327,7 +326,7 @@ class RoutersIT {
     @Test
     void aSwitchAroundAJpaMethodThatSendsNoStatementIsLogged(CapturedOutput output) {
         try (Shop shop =
-                start(Shop.Access.JPA, Pools.routing(targets()), "logging.level.io.nemcon.spring.boot.routing=info")) {
+                start(Shop.Access.JPA, Pools.routing(targets()), "logging.level.io.nemcon.spring.routing=info")) {
             switchAndReturn(shop);
         }
 

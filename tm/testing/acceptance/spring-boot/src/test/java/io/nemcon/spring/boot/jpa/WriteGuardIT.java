@@ -1,4 +1,4 @@
-package io.nemcon.spring.boot.jpa;
+package io.nemcon.spring.jpa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.nemcon</groupId>
+    <artifactId>nemcon-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>nemcon-cdi</artifactId>
+  <name>Nemcon: CDI</name>
+  <description>Transactions, their scope and their observers in a CDI container without a transaction manager.</description>
+  <properties>
+    <module.name>io.nemcon.cdi</module.name>
+    <!-- The types that applications use. Javadoc covers these, and they go on linking from release to release. -->
+    <api>
+      io/nemcon/cdi/package-info.java,
+      io/nemcon/cdi/NemconExtension.java
+    </api>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.nemcon</groupId><artifactId>nemcon-xa-adapters</artifactId></dependency>
+    <dependency><groupId>jakarta.enterprise</groupId><artifactId>jakarta.enterprise.cdi-api</artifactId><version>4.1.0</version><scope>provided</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><groupId>org.moditect</groupId><artifactId>moditect-maven-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>

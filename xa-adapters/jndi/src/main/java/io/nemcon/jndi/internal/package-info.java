@@ -1,0 +1,5 @@
+/** What the servlet container finds. Not for applications. */
+@NullMarked
+package io.nemcon.jndi.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Sends each statement of a transaction to the database that a routing data source names. Start reading at {@link
- * io.nemcon.spring.boot.routing.RoutedDataSource}.
- */
-// May import: client, spring.boot.failure, Spring.
-@NullMarked
-package io.nemcon.spring.boot.routing;
-
-import org.jspecify.annotations.NullMarked;
