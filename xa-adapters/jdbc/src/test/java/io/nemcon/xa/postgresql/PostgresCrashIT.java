@@ -17,10 +17,23 @@ import org.junit.jupiter.api.Test;
 /** The server itself crashes, and recovers from its log. */
 class PostgresCrashIT extends PostgresTest {
 
+    private static final int ATTEMPTS = 5;
+
+    /** The server does not use the id again if a background process has just written it to the log. */
     @Test
     void transactionIdReusedAfterCrashIsNotTakenAsProofOfCommit() throws Exception {
+        boolean isReused = false;
+        for (int attempt = 0; attempt < ATTEMPTS && !isReused; attempt++) {
+            isReused = crashBeforeCommit("orders-" + attempt);
+        }
+        assertThat(isReused)
+                .as("another transaction has committed with the same id")
+                .isTrue();
+    }
+
+    private boolean crashBeforeCommit(String resource) throws Exception {
         try (FaultProxy proxy = FaultProxy.start(TestPostgres.port())) {
-            NemconDataSource orders = open(builder("orders")
+            NemconDataSource orders = open(builder(resource)
                     .examine(false)
                     .url(TestPostgres.ownerUrl(DATABASE, proxy.port()))
                     .onePhaseWitness(true)
@@ -40,9 +53,12 @@ class PostgresCrashIT extends PostgresTest {
             String reused = queryValue("select pg_xact_status('" + xid + "'::xid8)");
             proxy.cutAll();
 
-            assertThat(reused).isEqualTo("committed");
-            assertThat(result.get(60, TimeUnit.SECONDS).ended()).isEqualTo(Ended.UNSETTLED);
+            Ended ended = result.get(60, TimeUnit.SECONDS).ended();
             branch.release();
+            if (reused.equals("committed")) {
+                assertThat(ended).isEqualTo(Ended.UNSETTLED);
+            }
+            return reused.equals("committed");
         }
     }
 }
