@@ -106,7 +106,10 @@ public record NemconConfig(
             BRANCHES_MAX,
             THREADS_MAX,
             MetricSink.NONE,
-            DecidedBy.AUTO);
+            DecidedBy.AUTO,
+            null,
+            RiskPolicy.REFUSE,
+            List.of());
 
     private static final int NAME_LENGTH_MAX = 128;
 
@@ -144,132 +147,6 @@ public record NemconConfig(
         within("transactionsMax", transactionsMax, Integer.MAX_VALUE);
         within("branchesMax", branchesMax, BRANCHES_LIMIT);
         within("threadsMax", threadsMax, Integer.MAX_VALUE);
-    }
-
-    /** All settings but those of risks. */
-    public NemconConfig(
-            SessionKind kind,
-            String name,
-            List<String> endpoints,
-            List<String> readFrom,
-            @Nullable Path folder,
-            @Nullable String secret,
-            @Nullable Path trust,
-            @Nullable Path certificate,
-            @Nullable Path privateKey,
-            Duration transactionTimeout,
-            Duration requestTimeout,
-            Duration sessionTtl,
-            Duration closeTimeout,
-            int transactionsMax,
-            int branchesMax,
-            int threadsMax,
-            MetricSink metrics,
-            DecidedBy decidedBy,
-            @Nullable Path secretFile) {
-        this(
-                kind,
-                name,
-                endpoints,
-                readFrom,
-                folder,
-                secret,
-                trust,
-                certificate,
-                privateKey,
-                transactionTimeout,
-                requestTimeout,
-                sessionTtl,
-                closeTimeout,
-                transactionsMax,
-                branchesMax,
-                threadsMax,
-                metrics,
-                decidedBy,
-                secretFile,
-                RiskPolicy.REFUSE,
-                List.of());
-    }
-
-    /** All settings but {@link #secretFile} and those of risks. */
-    public NemconConfig(
-            SessionKind kind,
-            String name,
-            List<String> endpoints,
-            List<String> readFrom,
-            @Nullable Path folder,
-            @Nullable String secret,
-            @Nullable Path trust,
-            @Nullable Path certificate,
-            @Nullable Path privateKey,
-            Duration transactionTimeout,
-            Duration requestTimeout,
-            Duration sessionTtl,
-            Duration closeTimeout,
-            int transactionsMax,
-            int branchesMax,
-            int threadsMax,
-            MetricSink metrics,
-            DecidedBy decidedBy) {
-        this(
-                kind,
-                name,
-                endpoints,
-                readFrom,
-                folder,
-                secret,
-                trust,
-                certificate,
-                privateKey,
-                transactionTimeout,
-                requestTimeout,
-                sessionTtl,
-                closeTimeout,
-                transactionsMax,
-                branchesMax,
-                threadsMax,
-                metrics,
-                decidedBy,
-                null);
-    }
-
-    /** All settings but {@link #metrics} and {@link #decidedBy}, which came later and have their defaults here. */
-    public NemconConfig(
-            SessionKind kind,
-            String name,
-            List<String> endpoints,
-            List<String> readFrom,
-            @Nullable Path folder,
-            @Nullable String secret,
-            @Nullable Path trust,
-            @Nullable Path certificate,
-            @Nullable Path privateKey,
-            Duration transactionTimeout,
-            Duration requestTimeout,
-            Duration sessionTtl,
-            Duration closeTimeout,
-            int transactionsMax,
-            int branchesMax,
-            int threadsMax) {
-        this(
-                kind,
-                name,
-                endpoints,
-                readFrom,
-                folder,
-                secret,
-                trust,
-                certificate,
-                privateKey,
-                transactionTimeout,
-                requestTimeout,
-                sessionTtl,
-                closeTimeout,
-                transactionsMax,
-                branchesMax,
-                threadsMax,
-                MetricSink.NONE,
-                DecidedBy.AUTO);
     }
 
     /**

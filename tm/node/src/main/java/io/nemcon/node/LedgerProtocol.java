@@ -234,13 +234,7 @@ public final class LedgerProtocol {
     }
 
     /** Content of a {@link #COMMIT_JOINED} request: see {@link GroupChannel#commitJoined}. */
-    public record CommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
-
-        /** Creates a request without a start index. */
-        public CommitJoined(Command.FromSession decide, long votesWithinMs) {
-            this(decide, votesWithinMs, 0);
-        }
-    }
+    public record CommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {}
 
     public static byte[] encodeCommitJoined(Command.FromSession decide, long votesWithinMs) {
         return encodeCommitJoined(decide, votesWithinMs, 0);

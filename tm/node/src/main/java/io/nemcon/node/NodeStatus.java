@@ -77,11 +77,6 @@ public record NodeStatus(
         public Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http, Set<Fault> faults) {
             this(upMs, diskFree, diskTotal, dataBytes, http, faults, List.of());
         }
-
-        /** Creates one without faults. */
-        public Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http) {
-            this(upMs, diskFree, diskTotal, dataBytes, http, Set.of());
-        }
     }
 
     /** A fault that only the node itself can see. Constants are sent as bits, so new ones are added at the end. */

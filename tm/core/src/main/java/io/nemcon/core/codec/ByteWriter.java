@@ -82,14 +82,6 @@ public final class ByteWriter {
         return writeBytes(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reserves {@code size} bytes and returns them as a buffer to be filled by a library. */
-    public ByteBuffer reserve(int size) {
-        ensure(size);
-        ByteBuffer window = ByteBuffer.wrap(bytes, length, size);
-        length += size;
-        return window;
-    }
-
     private void ensure(int more) {
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + more));

@@ -70,11 +70,6 @@ public final class JoinProtocol implements Step.Answers {
         this.branches = new BranchStates(gtrid);
     }
 
-    /** Returns the session that has joined the transaction. */
-    public SessionId session() {
-        return session;
-    }
-
     public Phase phase() {
         return phase;
     }

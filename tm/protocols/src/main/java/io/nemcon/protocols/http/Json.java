@@ -132,10 +132,6 @@ public final class Json {
         return this;
     }
 
-    public boolean isEmpty() {
-        return fields.isEmpty();
-    }
-
     public @Nullable Object get(String name) {
         Object exact = fields.get(name);
         if (exact != null) {

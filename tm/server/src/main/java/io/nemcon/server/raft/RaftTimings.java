@@ -27,11 +27,6 @@ public record RaftTimings(Duration electionTimeout, Duration maxElectionDelay, D
         return new RaftTimings(Duration.ofMillis(750), Duration.ofMillis(250), Duration.ofSeconds(1));
     }
 
-    /** For a local network and small heaps with short pauses. */
-    public static RaftTimings fast() {
-        return new RaftTimings(Duration.ofMillis(300), Duration.ofMillis(150), Duration.ofSeconds(1));
-    }
-
     private static void atLeast(String name, Duration value) {
         if (value.compareTo(LEAST) < 0) {
             throw new IllegalArgumentException(name + " must be at least " + Durations.exact(LEAST.toMillis())

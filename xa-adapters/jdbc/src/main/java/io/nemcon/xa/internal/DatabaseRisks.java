@@ -61,10 +61,6 @@ public final class DatabaseRisks {
         return (!onlyResource || OF_ONLY_RESOURCE.contains(kind)) && !(disposable && kind.needsCrash());
     }
 
-    public boolean isInMemory() {
-        return inMemory;
-    }
-
     /** Whether such a risk has been found and refused. Cheap. */
     public boolean isRefused(RiskKind kind) {
         return registry.refused(kind, resource) != null;

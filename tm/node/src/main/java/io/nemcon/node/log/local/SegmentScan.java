@@ -42,10 +42,6 @@ final class SegmentScan {
         }
     }
 
-    SegmentHeader header() {
-        return header;
-    }
-
     String name() {
         return FileNames.segment(header.firstIndex());
     }
