@@ -50,9 +50,9 @@ record HibernateShop(NemconSetup setup, EntityManagerFactory unit) implements In
     }
 
     public static void main(String[] arguments) throws Exception {
-        try (NemconSetup setup = NemconSetup.open(NemconSettings.load());
-                EntityManagerFactory unit = Persistence.createEntityManagerFactory(
-                        "orders", Map.of("jakarta.persistence.jtaDataSource", setup.dataSource("orders")))) {
+        try (NemconSetup setup = NemconSetup.open(NemconSettings.load())) {
+            EntityManagerFactory unit = Persistence.createEntityManagerFactory(
+                    "orders", Map.of("jakarta.persistence.jtaDataSource", setup.dataSource("orders")));
             new HibernateShop(setup, unit).serve();
         }
     }

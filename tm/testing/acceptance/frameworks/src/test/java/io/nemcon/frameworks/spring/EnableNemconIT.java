@@ -8,7 +8,6 @@ import io.nemcon.frameworks.contract.Entry;
 import io.nemcon.frameworks.hibernate.ItemOrdered;
 import io.nemcon.frameworks.testkit.OnTwoDatabases;
 import io.nemcon.frameworks.testkit.TwoDatabases;
-import io.nemcon.spring.EnableNemcon;
 import io.nemcon.xa.hibernate.NemconJtaPlatform;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -16,34 +15,34 @@ import jakarta.persistence.PersistenceUnitTransactionType;
 import java.util.HashMap;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.hibernate.SessionFactory;
 import org.hibernate.cfg.JdbcSettings;
 import org.hibernate.cfg.TransactionSettings;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.hibernate.LocalSessionFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** What the annotation adds to Spring's own manager for JTA, and what it refuses. */
 @OnTwoDatabases
 class EnableNemconIT {
-
-    @EnableNemcon
-    @EnableTransactionManagement
-    static class Application {}
 
     static class PlainPool {
         @Bean
@@ -120,6 +119,38 @@ class EnableNemconIT {
             template.executeWithoutResult(status -> {
                 entities.persist(new ItemOrdered(ITEM));
                 entities.flush();
+                status.setRollbackOnly();
+            });
+
+            assertThat(databases.ordersCommitted()).isEqualTo(1);
+        }
+    }
+
+    static class NativeHibernate {
+        @Bean
+        LocalSessionFactoryBean sessions(
+                @Qualifier("orders") DataSource orders, PlatformTransactionManager manager, Environment environment) {
+            LocalSessionFactoryBean sessions = new LocalSessionFactoryBean();
+            sessions.setDataSource(orders);
+            sessions.setAnnotatedClasses(ItemOrdered.class);
+            if (environment.getRequiredProperty("jta", Boolean.class)) {
+                sessions.setJtaTransactionManager(manager);
+            }
+            return sessions;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSessionFactoryOfHibernateTakesPart(boolean knowsOfJta) throws Exception {
+        try (var context = open(Map.of("jta", knowsOfJta), NativeHibernate.class)) {
+            SessionFactory sessions = context.getBean(SessionFactory.class);
+            TransactionTemplate template = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+
+            template.executeWithoutResult(_ -> sessions.getCurrentSession().persist(new ItemOrdered(ITEM)));
+            template.executeWithoutResult(status -> {
+                sessions.getCurrentSession().persist(new ItemOrdered(ITEM));
+                sessions.getCurrentSession().flush();
                 status.setRollbackOnly();
             });
 

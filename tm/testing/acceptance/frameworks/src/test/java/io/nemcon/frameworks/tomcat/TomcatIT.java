@@ -1,6 +1,7 @@
 package io.nemcon.frameworks.tomcat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nemcon.client.Nemcon;
@@ -8,10 +9,14 @@ import io.nemcon.client.NemconConfig;
 import io.nemcon.frameworks.contract.Integration;
 import io.nemcon.frameworks.testkit.OnTwoDatabases;
 import io.nemcon.frameworks.testkit.TwoDatabases;
+import io.nemcon.jndi.NemconListener;
+import io.nemcon.jndi.NemconResources;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,9 +24,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.naming.CompositeName;
 import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.naming.Reference;
+import javax.naming.StringRefAddr;
+import javax.sql.DataSource;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.scan.StandardJarScanner;
@@ -66,6 +77,30 @@ class TomcatIT {
                 .isEmpty());
         // The folder belongs to one client at a time, so this fails unless the web application has closed its own.
         Nemcon.open(NemconConfig.embedded(ledger)).close();
+    }
+
+    @Test
+    void theFactoryProvidesEachTypeAndRefusesAnUnknownAttribute(TwoDatabases databases) throws Exception {
+        System.setProperty("nemcon.in-memory", "true");
+        NemconListener application = new NemconListener();
+        application.contextInitialized(null);
+        try {
+            for (Class<?> type : List.of(
+                    UserTransaction.class, TransactionManager.class, TransactionSynchronizationRegistry.class)) {
+                assertThat(lookUp(new Reference(type.getName()))).isInstanceOf(type);
+            }
+            Reference database =
+                    new Reference(DataSource.class.getName(), new StringRefAddr("url", databases.url("orders")));
+            database.add(new StringRefAddr("maxTotal", "5"));
+            assertThatThrownBy(() -> lookUp(database)).hasMessageContaining("maxTotal");
+        } finally {
+            application.contextDestroyed(null);
+            System.clearProperty("nemcon.in-memory");
+        }
+    }
+
+    private static Object lookUp(Reference resource) throws NamingException {
+        return new NemconResources().getObjectInstance(resource, new CompositeName("orders"), null, null);
     }
 
     @Test
