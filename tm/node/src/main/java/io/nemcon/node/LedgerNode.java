@@ -657,22 +657,12 @@ public final class LedgerNode implements AutoCloseable {
         }
 
         @Override
-        public byte[] takeSnapshot() {
-            return LedgerSnapshot.write(ledger);
-        }
-
-        @Override
-        public ByteChunks captureSnapshot() {
+        public ByteChunks takeSnapshot() {
             return LedgerSnapshot.capture(ledger);
         }
 
         @Override
-        public void restoreSnapshot(long index, long term, byte[] snapshot) {
-            loadSnapshot(index, term, ByteChunks.of(snapshot));
-        }
-
-        @Override
-        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
+        public void restoreSnapshot(long index, long term, ByteChunks snapshot) {
             try {
                 ledger = new Ledger(); // frees the memory of the old one first
                 ledger = LedgerSnapshot.read(snapshot);

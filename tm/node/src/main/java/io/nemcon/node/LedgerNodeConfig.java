@@ -78,36 +78,22 @@ public record LedgerNodeConfig(
     }
 
     public LedgerNodeConfig withDisconnectGrace(Duration newGrace) {
-        return new LedgerNodeConfig(
-                endSessionsAtStart,
-                newGrace,
-                retention,
-                hashInterval,
-                commandsWaitingMax,
-                commandsPerEntryMax,
-                entriesInFlightMax,
-                entriesApart,
-                versions);
+        return with(newGrace, retention, versions);
     }
 
     public LedgerNodeConfig withRetention(Duration newRetention) {
-        return new LedgerNodeConfig(
-                endSessionsAtStart,
-                disconnectGrace,
-                newRetention,
-                hashInterval,
-                commandsWaitingMax,
-                commandsPerEntryMax,
-                entriesInFlightMax,
-                entriesApart,
-                versions);
+        return with(disconnectGrace, newRetention, versions);
     }
 
     public LedgerNodeConfig withVersions(LedgerVersions newVersions) {
+        return with(disconnectGrace, retention, newVersions);
+    }
+
+    private LedgerNodeConfig with(Duration newGrace, Duration newRetention, LedgerVersions newVersions) {
         return new LedgerNodeConfig(
                 endSessionsAtStart,
-                disconnectGrace,
-                retention,
+                newGrace,
+                newRetention,
                 hashInterval,
                 commandsWaitingMax,
                 commandsPerEntryMax,

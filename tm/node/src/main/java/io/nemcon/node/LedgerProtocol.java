@@ -16,7 +16,6 @@ import io.nemcon.node.internal.PhaseTwo;
 import io.nemcon.node.recent.AgentReport;
 import io.nemcon.node.recent.ReportHistory;
 import io.nemcon.node.watch.WatchCodec;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -186,10 +185,7 @@ public final class LedgerProtocol {
     }
 
     public static SessionId decodeSession(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        long index = in.readVar();
-        in.requireEnd("a session id");
-        return sessionOf(index);
+        return sessionOf(ByteReader.decode(bytes, "a session id", ByteReader::readVar));
     }
 
     private static SessionId sessionOf(long index) {
@@ -200,20 +196,14 @@ public final class LedgerProtocol {
     }
 
     public static byte[] encodeSessions(List<SessionId> sessions) {
-        ByteWriter out = new ByteWriter();
-        out.writeVar(sessions.size());
-        sessions.forEach(session -> out.writeVar(session.index()));
-        return out.toByteArray();
+        return new ByteWriter()
+                .writeList(sessions, (out, session) -> out.writeVar(session.index()))
+                .toByteArray();
     }
 
     public static List<SessionId> decodeSessions(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<SessionId> sessions = new ArrayList<>();
-        for (int left = in.readCount(DISCONNECTED_MAX); left > 0; left--) {
-            sessions.add(sessionOf(in.readVar()));
-        }
-        in.requireEnd("a list of session ids");
-        return sessions;
+        return ByteReader.decode(
+                bytes, "a list of session ids", in -> in.readList(DISCONNECTED_MAX, from -> sessionOf(from.readVar())));
     }
 
     public static byte[] encodeGtrid(Gtrid gtrid) {
@@ -235,10 +225,6 @@ public final class LedgerProtocol {
 
     /** Content of a {@link #COMMIT_JOINED} request: see {@link GroupChannel#commitJoined}. */
     public record CommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {}
-
-    public static byte[] encodeCommitJoined(Command.FromSession decide, long votesWithinMs) {
-        return encodeCommitJoined(decide, votesWithinMs, 0);
-    }
 
     /** A start index of 0 is left out, so that older nodes can read the request. */
     public static byte[] encodeCommitJoined(Command.FromSession decide, long votesWithinMs, long startIndex) {
@@ -288,10 +274,8 @@ public final class LedgerProtocol {
     }
 
     public static CallsWanted decodeCallsWanted(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        CallsWanted wanted = new CallsWanted(sessionOf(in.readVar()), in.readVar());
-        in.requireEnd("a request for admitted calls");
-        return wanted;
+        return ByteReader.decode(
+                bytes, "a request for admitted calls", in -> new CallsWanted(sessionOf(in.readVar()), in.readVar()));
     }
 
     /** Content of {@link #JOINED_DECIDED}. */
@@ -330,10 +314,7 @@ public final class LedgerProtocol {
     }
 
     public static boolean decodeAlive(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        boolean alive = in.readBoolean();
-        in.requireEnd("a heartbeat's answer");
-        return alive;
+        return ByteReader.decode(bytes, "a heartbeat's answer", ByteReader::readBoolean);
     }
 
     public static byte[] encodeGtrids(List<Gtrid> gtrids) {
@@ -378,11 +359,9 @@ public final class LedgerProtocol {
 
     public static List<ResourceName> decodeResources(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        List<ResourceName> resources = new ArrayList<>();
+        List<ResourceName> resources;
         try {
-            for (int left = in.readCount(RESOURCES_MAX); left > 0; left--) {
-                resources.add(new ResourceName(in.readString()));
-            }
+            resources = in.readList(RESOURCES_MAX, from -> new ResourceName(from.readString()));
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException(
                     "a list of resource names contains an invalid one: " + badValue.getMessage());
@@ -398,11 +377,6 @@ public final class LedgerProtocol {
     }
 
     public static List<String> decodeVoters(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<String> addresses = new ArrayList<>();
-        for (int left = in.readCount(VOTERS_MAX); left > 0; left--) {
-            addresses.add(in.readString());
-        }
-        return addresses;
+        return new ByteReader(bytes).readList(VOTERS_MAX, ByteReader::readString);
     }
 }

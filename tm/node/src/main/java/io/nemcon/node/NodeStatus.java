@@ -10,7 +10,6 @@ import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.Role;
 import io.nemcon.node.recent.CertificateWarning;
 import io.nemcon.node.recent.ElectionSeen;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -72,11 +71,6 @@ public record NodeStatus(
             faults = Set.copyOf(faults);
             certificates = List.copyOf(certificates);
         }
-
-        /** Creates one without warnings about certificates. */
-        public Machine(long upMs, long diskFree, long diskTotal, long dataBytes, String http, Set<Fault> faults) {
-            this(upMs, diskFree, diskTotal, dataBytes, http, faults, List.of());
-        }
     }
 
     /** A fault that only the node itself can see. Constants are sent as bits, so new ones are added at the end. */
@@ -91,38 +85,6 @@ public record NodeStatus(
 
     public NodeStatus {
         elections = List.copyOf(elections);
-    }
-
-    /** Creates the status of a node without a memory budget. */
-    public NodeStatus(
-            String version,
-            Role role,
-            long term,
-            String leader,
-            long appliedIndex,
-            int sessionsAlive,
-            int unfinished,
-            long committed,
-            int incidentsOpen,
-            int ledgerVersion,
-            int ledgerVersionKnown,
-            List<ElectionSeen> elections,
-            @Nullable Machine machine) {
-        this(
-                version,
-                role,
-                term,
-                leader,
-                appliedIndex,
-                sessionsAlive,
-                unfinished,
-                committed,
-                incidentsOpen,
-                ledgerVersion,
-                ledgerVersionKnown,
-                elections,
-                machine,
-                null);
     }
 
     static NodeStatus of(
@@ -217,11 +179,7 @@ public record NodeStatus(
     }
 
     private static List<ElectionSeen> readElections(ByteReader in) {
-        List<ElectionSeen> elections = new ArrayList<>();
-        for (int left = in.readCount(ELECTIONS_MAX); left > 0; left--) {
-            elections.add(new ElectionSeen(in.readLong(), in.readVar(), in.readString()));
-        }
-        return elections;
+        return in.readList(ELECTIONS_MAX, from -> new ElectionSeen(from.readLong(), from.readVar(), from.readString()));
     }
 
     private static @Nullable Machine readMachine(ByteReader in) {

@@ -28,6 +28,7 @@ class NodeStatusTest {
                     4,
                     5,
                     List.of(new ElectionSeen(1_700_000_000_000L, 7, "tm1:7650")),
+                    null,
                     null)
             .on(new NodeStatus.Machine(
                     60_000,
@@ -60,7 +61,8 @@ class NodeStatusTest {
 
     @Test
     void statusWithoutTrailingCertificateFieldIsDecodedWithoutWarnings() {
-        NodeStatus status = STATUS.on(new NodeStatus.Machine(1, 2, 3, 4, "", Set.of(NodeStatus.Fault.TREE_FAILED)));
+        NodeStatus status =
+                STATUS.on(new NodeStatus.Machine(1, 2, 3, 4, "", Set.of(NodeStatus.Fault.TREE_FAILED), List.of()));
         byte[] bytes = status.toBytes();
 
         assertThat(NodeStatus.fromBytes(Arrays.copyOf(bytes, bytes.length - 1))).isEqualTo(status);

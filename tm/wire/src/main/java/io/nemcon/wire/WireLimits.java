@@ -2,7 +2,6 @@ package io.nemcon.wire;
 
 import io.nemcon.core.text.Durations;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /**
  * Limits of the transport. An error at a limit names it. Immutable.
@@ -55,12 +54,6 @@ public record WireLimits(
     private static final long SENDING_BYTES_MAX =
             Math.max(64L * MIB, Runtime.getRuntime().maxMemory() / 2);
 
-    /**
-     * Number of largest frames that there has to be room for: one of a client, one of a node of the group, and a copy
-     * of each while its buffer grows.
-     */
-    private static final long FRAMES_AT_ONCE = 4;
-
     private static final WireLimits DEFAULTS = new WireLimits(
             16 * MIB,
             4096,
@@ -76,37 +69,6 @@ public record WireLimits(
             2,
             RECEIVING_BYTES_MAX,
             SENDING_BYTES_MAX);
-
-    /** Creates limits that leave room for at least four frames of the largest size. */
-    public WireLimits(
-            int frameBytesMax,
-            int inFlightMax,
-            Duration heartbeat,
-            Duration silence,
-            Duration connectTimeout,
-            Duration handshakeTimeout,
-            Duration reconnectMin,
-            Duration reconnectMax,
-            int writeBufferBytes,
-            int writeBufferBytesMax,
-            int connectionsMax,
-            int ioThreads) {
-        this(
-                frameBytesMax,
-                inFlightMax,
-                heartbeat,
-                silence,
-                connectTimeout,
-                handshakeTimeout,
-                reconnectMin,
-                reconnectMax,
-                writeBufferBytes,
-                writeBufferBytesMax,
-                connectionsMax,
-                ioThreads,
-                Math.max(RECEIVING_BYTES_MAX, FRAMES_AT_ONCE * frameBytesMax),
-                Math.max(SENDING_BYTES_MAX, FRAMES_AT_ONCE * frameBytesMax));
-    }
 
     public WireLimits {
         atLeast("frameBytesMax", frameBytesMax, FRAME_BYTES_LEAST);
@@ -129,119 +91,34 @@ public record WireLimits(
         return DEFAULTS;
     }
 
-    public WireLimits withFrameBytesMax(int bytes) {
-        return change(draft -> {
-            draft.frameBytesMax = bytes;
-            draft.receivingBytesMax = Math.max(draft.receivingBytesMax, FRAMES_AT_ONCE * bytes);
-            draft.sendingBytesMax = Math.max(draft.sendingBytesMax, FRAMES_AT_ONCE * bytes);
-        });
-    }
-
     public WireLimits withInFlightMax(int calls) {
-        return change(draft -> draft.inFlightMax = calls);
-    }
-
-    public WireLimits withHeartbeat(Duration every, Duration deadAfter) {
-        return change(draft -> {
-            draft.heartbeat = every;
-            draft.silence = deadAfter;
-        });
-    }
-
-    public WireLimits withTimeouts(Duration connect, Duration handshake) {
-        return change(draft -> {
-            draft.connectTimeout = connect;
-            draft.handshakeTimeout = handshake;
-        });
-    }
-
-    public WireLimits withReconnect(Duration min, Duration max) {
-        return change(draft -> {
-            draft.reconnectMin = min;
-            draft.reconnectMax = max;
-        });
-    }
-
-    public WireLimits withWriteBuffer(int bytes, int bytesMax) {
-        return change(draft -> {
-            draft.writeBufferBytes = bytes;
-            draft.writeBufferBytesMax = bytesMax;
-        });
+        return with(calls, connectionsMax, ioThreads);
     }
 
     public WireLimits withConnectionsMax(int connections) {
-        return change(draft -> draft.connectionsMax = connections);
+        return with(inFlightMax, connections, ioThreads);
     }
 
     public WireLimits withIoThreads(int threads) {
-        return change(draft -> draft.ioThreads = threads);
+        return with(inFlightMax, connectionsMax, threads);
     }
 
-    public WireLimits withReceivingBytesMax(long bytes) {
-        return change(draft -> draft.receivingBytesMax = bytes);
-    }
-
-    public WireLimits withSendingBytesMax(long bytes) {
-        return change(draft -> draft.sendingBytesMax = bytes);
-    }
-
-    private WireLimits change(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
-        change.accept(draft);
-        return draft.finish();
-    }
-
-    /** Mutable copy of the limits, to change one of them. */
-    private static final class Draft {
-        private int frameBytesMax;
-        private int inFlightMax;
-        private Duration heartbeat;
-        private Duration silence;
-        private Duration connectTimeout;
-        private Duration handshakeTimeout;
-        private Duration reconnectMin;
-        private Duration reconnectMax;
-        private int writeBufferBytes;
-        private int writeBufferBytesMax;
-        private int connectionsMax;
-        private int ioThreads;
-        private long receivingBytesMax;
-        private long sendingBytesMax;
-
-        private Draft(WireLimits before) {
-            frameBytesMax = before.frameBytesMax;
-            inFlightMax = before.inFlightMax;
-            heartbeat = before.heartbeat;
-            silence = before.silence;
-            connectTimeout = before.connectTimeout;
-            handshakeTimeout = before.handshakeTimeout;
-            reconnectMin = before.reconnectMin;
-            reconnectMax = before.reconnectMax;
-            writeBufferBytes = before.writeBufferBytes;
-            writeBufferBytesMax = before.writeBufferBytesMax;
-            connectionsMax = before.connectionsMax;
-            ioThreads = before.ioThreads;
-            receivingBytesMax = before.receivingBytesMax;
-            sendingBytesMax = before.sendingBytesMax;
-        }
-
-        private WireLimits finish() {
-            return new WireLimits(
-                    frameBytesMax,
-                    inFlightMax,
-                    heartbeat,
-                    silence,
-                    connectTimeout,
-                    handshakeTimeout,
-                    reconnectMin,
-                    reconnectMax,
-                    writeBufferBytes,
-                    writeBufferBytesMax,
-                    connectionsMax,
-                    ioThreads,
-                    receivingBytesMax,
-                    sendingBytesMax);
-        }
+    private WireLimits with(int calls, int connections, int threads) {
+        return new WireLimits(
+                frameBytesMax,
+                calls,
+                heartbeat,
+                silence,
+                connectTimeout,
+                handshakeTimeout,
+                reconnectMin,
+                reconnectMax,
+                writeBufferBytes,
+                writeBufferBytesMax,
+                connections,
+                threads,
+                receivingBytesMax,
+                sendingBytesMax);
     }
 
     private static void twoFrames(String name, long value, int frameBytesMax) {

@@ -297,8 +297,9 @@ class WireCallIT {
     void aPayloadOverTheFrameLimitIsRefusedByNameBeforeItIsSent() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
-        WireConnection connection =
-                wires.up(wires.connection(server.port(), WireLimits.defaults().withFrameBytesMax(2048)));
+        WireConnection connection = wires.up(wires.connection(
+                server.port(),
+                new LimitsBuilder(WireLimits.defaults()).withFrameBytesMax(2048).build()));
 
         WireException failure = failure(connection.call(RecordingService.NUMBER, 1, new byte[2048], LONG));
 
@@ -312,7 +313,7 @@ class WireCallIT {
     @Test
     void anAnswerOverTheFrameLimitSaysThatTheCallWasHandled() throws Exception {
         WireServer server = wires.server(
-                WireLimits.defaults().withFrameBytesMax(2048),
+                new LimitsBuilder(WireLimits.defaults()).withFrameBytesMax(2048).build(),
                 RecordingService.doing(call -> call.reply(new byte[5000])));
         WireConnection connection = wires.up(wires.connection(server.port()));
 
@@ -359,7 +360,8 @@ class WireCallIT {
     @Test
     void aPushOverTheFrameLimitIsAnErrorOfTheService() throws Exception {
         RecordingService service = RecordingService.echo();
-        WireServer server = wires.server(WireLimits.defaults().withFrameBytesMax(2048), service);
+        WireServer server = wires.server(
+                new LimitsBuilder(WireLimits.defaults()).withFrameBytesMax(2048).build(), service);
         wires.up(wires.connection(server.port()));
 
         assertThatThrownBy(() -> service.onlyPeer().push(3, 1, new byte[2048]))

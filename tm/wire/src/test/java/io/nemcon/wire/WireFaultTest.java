@@ -87,7 +87,9 @@ class WireFaultTest {
 
     @Test
     void anIdleConnectionStaysUpByItsSignsOfLife() throws Exception {
-        WireLimits limits = WireLimits.defaults().withHeartbeat(Duration.ofMillis(100), Duration.ofSeconds(1));
+        WireLimits limits = new LimitsBuilder(WireLimits.defaults())
+                .withHeartbeat(Duration.ofMillis(100), Duration.ofSeconds(1))
+                .build();
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
         FaultProxy proxy = wires.proxy(server.port());
@@ -236,7 +238,11 @@ class WireFaultTest {
     @Test
     void oneThatReceivesAFrameOverItsLimitClosesWithTheReason() throws Exception {
         RecordingService service = RecordingService.echo();
-        WireServer server = wires.server(WireLimits.defaults().withFrameBytesMax(10_000), service);
+        WireServer server = wires.server(
+                new LimitsBuilder(WireLimits.defaults())
+                        .withFrameBytesMax(10_000)
+                        .build(),
+                service);
         WireConnection connection = wires.up(wires.connection(server.port()));
 
         WireException failure = failure(connection.call(RecordingService.NUMBER, 1, new byte[5_000_000], LONG));
@@ -251,7 +257,9 @@ class WireFaultTest {
 
     @Test
     void aSlowReceiverIsPushedNoMoreAndItsSignsOfLifeAreNotStuckBehindBulkData() throws Exception {
-        WireLimits limits = IMPATIENT.withWriteBuffer(1_000_000, 64_000_000);
+        WireLimits limits = new LimitsBuilder(IMPATIENT)
+                .withWriteBuffer(1_000_000, 64_000_000)
+                .build();
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
         FaultProxy proxy = wires.proxy(server.port());
@@ -280,7 +288,9 @@ class WireFaultTest {
     /** When the receiver does not read at all: it is dead, and the sender's memory is bounded until then. */
     @Test
     void aReceiverThatStopsReadingIsTakenForDead() throws Exception {
-        WireLimits limits = IMPATIENT.withWriteBuffer(1_000_000, 64_000_000);
+        WireLimits limits = new LimitsBuilder(IMPATIENT)
+                .withWriteBuffer(1_000_000, 64_000_000)
+                .build();
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(limits, service);
         FaultProxy proxy = wires.proxy(server.port());
@@ -302,8 +312,11 @@ class WireFaultTest {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(service);
         FaultProxy proxy = wires.proxy(server.port());
-        WireConnection connection =
-                wires.up(wires.connection(proxy.port(), WireLimits.defaults().withWriteBuffer(1_000_000, 64_000_000)));
+        WireConnection connection = wires.up(wires.connection(
+                proxy.port(),
+                new LimitsBuilder(WireLimits.defaults())
+                        .withWriteBuffer(1_000_000, 64_000_000)
+                        .build()));
         proxy.toServer().mode(Mode.STALL);
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         CompletableFuture<byte[]> last;
@@ -329,7 +342,11 @@ class WireFaultTest {
     @Test
     void aClientThatDoesNotReadItsAnswersIsGivenUpBeforeItCostsMemory() throws Exception {
         RecordingService service = RecordingService.doing(call -> call.reply(new byte[100_000]));
-        WireServer server = wires.server(WireLimits.defaults().withWriteBuffer(1_000_000, 2_000_000), service);
+        WireServer server = wires.server(
+                new LimitsBuilder(WireLimits.defaults())
+                        .withWriteBuffer(1_000_000, 2_000_000)
+                        .build(),
+                service);
         try (RawPeer greedy = new RawPeer(server.port())) {
             greedy.handshake();
             WirePeer peer = service.onlyPeer();

@@ -441,7 +441,9 @@ class WireHandshakeTest {
 
     @Test
     void whoDoesNotFinishItsHandshakeIsSentAway() throws Exception {
-        WireLimits limits = WireLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(100));
+        WireLimits limits = new LimitsBuilder(WireLimits.defaults())
+                .withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(100))
+                .build();
         WireServer server = wires.server(limits, service);
         try (RawPeer idle = new RawPeer(server.port())) {
             assertThat(idle.receive().getRefusal().getWhy())
@@ -476,7 +478,10 @@ class WireHandshakeTest {
     void aRefusalThatRepeatsItselfIsLoggedOnce() {
         WireServer server = wires.server(secret(SECRET), service);
         WireConnection connection = refused(wires.connection(
-                server.port(), WireLimits.defaults().withReconnect(Duration.ofMillis(1), Duration.ofMillis(2))));
+                server.port(),
+                new LimitsBuilder(WireLimits.defaults())
+                        .withReconnect(Duration.ofMillis(1), Duration.ofMillis(2))
+                        .build()));
         Eventually.until(
                 () -> "many refusals: " + logged(),
                 () -> logged().stream()

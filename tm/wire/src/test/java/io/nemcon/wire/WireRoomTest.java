@@ -71,7 +71,11 @@ class WireRoomTest {
             call.reply(new byte[LARGEST / 2]);
             answered.incrementAndGet();
         });
-        WireServer server = wires.server(WireLimits.defaults().withSendingBytesMax(2L * LARGEST), service);
+        WireServer server = wires.server(
+                new LimitsBuilder(WireLimits.defaults())
+                        .withSendingBytesMax(2L * LARGEST)
+                        .build(),
+                service);
         for (int i = 0; i < 6; i++) {
             RawPeer greedy = new RawPeer(server.port()).handshake();
             beginners.add(greedy);
@@ -96,10 +100,11 @@ class WireRoomTest {
     void strangersThatSayNothingKeepNobodyOut() throws Exception {
         RecordingService service = RecordingService.echo();
         WireServer server = wires.server(
-                WireLimits.defaults()
+                new LimitsBuilder(WireLimits.defaults())
                         .withConnectionsMax(1)
                         .withTimeouts(LONG, LONG)
-                        .withIoThreads(1),
+                        .withIoThreads(1)
+                        .build(),
                 service);
         for (int i = 0; i < 70; i++) {
             beginners.add(new RawPeer(server.port()));

@@ -105,30 +105,37 @@ class WireValuesTest {
     void limitsThatCannotWorkAreRefusedByName() {
         WireLimits limits = WireLimits.defaults();
 
-        assertThatThrownBy(() -> limits.withFrameBytesMax(10))
+        assertThatThrownBy(() -> new LimitsBuilder(limits).withFrameBytesMax(10).build())
                 .hasMessageContaining("frameBytesMax must be at least 1024, but is 10");
         assertThatThrownBy(() -> limits.withInFlightMax(0))
                 .hasMessageContaining("inFlightMax must be at least 1, but is 0");
-        assertThatThrownBy(() -> limits.withHeartbeat(Duration.ofSeconds(1), Duration.ofSeconds(2)))
+        assertThatThrownBy(() -> new LimitsBuilder(limits)
+                        .withHeartbeat(Duration.ofSeconds(1), Duration.ofSeconds(2))
+                        .build())
                 .hasMessage("silence must be at least 3 s, but is 2 s");
-        assertThatThrownBy(() -> limits.withReconnect(Duration.ofSeconds(2), Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> new LimitsBuilder(limits)
+                        .withReconnect(Duration.ofSeconds(2), Duration.ofSeconds(1))
+                        .build())
                 .hasMessageContaining("reconnectMax");
-        assertThatThrownBy(() -> limits.withWriteBuffer(10_000, 9_999)).hasMessageContaining("writeBufferBytesMax");
+        assertThatThrownBy(() ->
+                        new LimitsBuilder(limits).withWriteBuffer(10_000, 9_999).build())
+                .hasMessageContaining("writeBufferBytesMax");
     }
 
     @Test
     void eachWitherChangesItsOwnLimitOnly() {
-        WireLimits changed = WireLimits.defaults()
+        WireLimits changed = new LimitsBuilder(WireLimits.defaults())
                 .withFrameBytesMax(2001)
-                .withInFlightMax(2002)
                 .withHeartbeat(Duration.ofMillis(2003), Duration.ofMillis(7004))
                 .withTimeouts(Duration.ofMillis(2005), Duration.ofMillis(2006))
                 .withReconnect(Duration.ofMillis(2007), Duration.ofMillis(2008))
                 .withWriteBuffer(2009, 2010)
-                .withConnectionsMax(2011)
-                .withIoThreads(2012)
                 .withReceivingBytesMax(2013_000)
-                .withSendingBytesMax(2014_000);
+                .withSendingBytesMax(2014_000)
+                .build()
+                .withInFlightMax(2002)
+                .withConnectionsMax(2011)
+                .withIoThreads(2012);
 
         assertThat(changed)
                 .isEqualTo(new WireLimits(

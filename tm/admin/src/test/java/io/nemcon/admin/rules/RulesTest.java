@@ -176,7 +176,8 @@ class RulesTest {
                         1,
                         "",
                         Set.of(NodeStatus.Fault.values()),
-                        List.of(new CertificateWarning(true, "expires"), new CertificateWarning(false, "expired"))));
+                        List.of(new CertificateWarning(true, "expires"), new CertificateWarning(false, "expired"))),
+                null);
 
         assertThat(NodeRules.of(
                         List.of(new NodeRules.Node("tm2:7650", status, "", false, false, NodeRules.BEHIND_MAX + 1)),

@@ -7,10 +7,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.ResultCodec;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Encodes requests about calls, and their answers. Type numbers are never reused. */
 public final class CallCodec {
@@ -50,13 +46,11 @@ public final class CallCodec {
                 list.gtrid().writeTo(out.writeByte(LIST_JOINS));
                 out.writeVar(list.startIndex());
             }
-            case CallRequest.Report report -> {
+            case CallRequest.Report report ->
                 out.writeByte(REPORT)
                         .writeVar(report.epoch())
-                        .writeVar(report.transactions().size());
-                report.transactions().forEach(admitted -> write(out, admitted));
-                out.writeBoolean(report.last());
-            }
+                        .writeList(report.transactions(), CallCodec::write)
+                        .writeBoolean(report.last());
         }
         return out.toByteArray();
     }
@@ -67,12 +61,11 @@ public final class CallCodec {
                 .writeVar(admitted.place())
                 .writeVar(admitted.exclusiveSince())
                 .writeVar(admitted.releasedThrough())
-                .writeVar(admitted.calls().size());
-        admitted.calls().forEach(out::writeLong);
+                .writeList(admitted.calls(), ByteWriter::writeLong);
     }
 
     public static CallRequest decodeRequest(byte[] bytes) {
-        return decode(bytes, CallCodec::readRequest);
+        return ByteReader.decode(bytes, "a message about calls", CallCodec::readRequest);
     }
 
     private static CallRequest readRequest(ByteReader in) {
@@ -94,7 +87,7 @@ public final class CallCodec {
                 new CallRequest.Report(
                         session,
                         in.readVar(),
-                        readList(in, CallRequest.Report.ITEMS_MAX, () -> readAdmitted(in)),
+                        in.readList(CallRequest.Report.ITEMS_MAX, CallCodec::readAdmitted),
                         in.readBoolean());
             default -> throw unknown(type);
         };
@@ -107,7 +100,7 @@ public final class CallCodec {
                 readPlace(in),
                 in.readVar(),
                 in.readVar(),
-                readList(in, CallRequest.Report.ITEMS_MAX, in::readLong));
+                in.readList(CallRequest.Report.ITEMS_MAX, ByteReader::readLong));
     }
 
     private static int readPlace(ByteReader in) {
@@ -130,10 +123,7 @@ public final class CallCodec {
                 out.writeByte(OTHER_INSTANCE).writeVar(other.holder().index());
             case CallAnswer.Closed closed -> out.writeByte(CLOSED).writeString(closed.why());
             case CallAnswer.Refused refused -> out.writeByte(REFUSED).writeBytes(ResultCodec.encode(refused.result()));
-            case CallAnswer.Joins joins -> {
-                out.writeByte(JOINS).writeVar(joins.sessions().size());
-                joins.sessions().forEach(session -> out.writeVar(session.index()));
-            }
+            case CallAnswer.Joins joins -> CommandCodec.writeSessions(out.writeByte(JOINS), joins.sessions());
             case CallAnswer.NotYet _ -> out.writeByte(NOT_YET);
             case CallAnswer.Done _ -> out.writeByte(DONE);
         }
@@ -141,7 +131,7 @@ public final class CallCodec {
     }
 
     public static CallAnswer decodeAnswer(byte[] bytes) {
-        return decode(bytes, CallCodec::readAnswer);
+        return ByteReader.decode(bytes, "a message about calls", CallCodec::readAnswer);
     }
 
     private static CallAnswer readAnswer(ByteReader in) {
@@ -153,29 +143,10 @@ public final class CallCodec {
             case CLOSED -> new CallAnswer.Closed(in.readString());
             case REFUSED -> new CallAnswer.Refused(ResultCodec.decode(in.readBytes()));
             case JOINS ->
-                new CallAnswer.Joins(readList(in, 2 * CommandCodec.JOINS_MAX, () -> new SessionId(in.readVar())));
+                new CallAnswer.Joins(in.readList(2 * CommandCodec.JOINS_MAX, from -> new SessionId(from.readVar())));
             case DONE -> new CallAnswer.Done();
             default -> throw unknown(type);
         };
-    }
-
-    private static <T> List<T> readList(ByteReader in, int max, Supplier<T> element) {
-        List<T> all = new ArrayList<>();
-        for (int left = in.readCount(max); left > 0; left--) {
-            all.add(element.get());
-        }
-        return all;
-    }
-
-    private static <T> T decode(byte[] bytes, Function<ByteReader, T> reader) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            T message = reader.apply(in);
-            in.requireEnd("a message about calls");
-            return message;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a message about calls has an invalid value: " + badValue.getMessage());
-        }
     }
 
     private static MalformedBytesException unknown(int type) {

@@ -3,13 +3,19 @@ package io.nemcon.core.codec;
 import io.nemcon.core.text.Plurals;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /** Reads what {@link ByteWriter} wrote; every read is bounded by what is there. Not thread-safe. */
 public final class ByteReader {
 
     /** Replacement character, which a decoder puts in place of malformed bytes. */
     private static final char REPLACEMENT = '\uFFFD';
+
+    /** A longer list grows as it is read, so that a false count takes no memory. */
+    private static final int LIST_CAPACITY_MAX = 1_024;
 
     private final byte[] bytes;
     private final ByteBuffer view;
@@ -25,6 +31,23 @@ public final class ByteReader {
         this.view = ByteBuffer.wrap(bytes);
         this.position = offset;
         this.end = offset + length;
+    }
+
+    /**
+     * Decodes a message that takes up all of the bytes.
+     *
+     * @param what the message's name for errors, such as "a query"
+     * @throws MalformedBytesException if bytes are missing or left over, or a constructor refuses a value
+     */
+    public static <T> T decode(byte[] bytes, String what, Function<ByteReader, T> message) {
+        ByteReader in = new ByteReader(bytes);
+        try {
+            T decoded = message.apply(in);
+            in.requireEnd(what);
+            return decoded;
+        } catch (IllegalArgumentException badValue) {
+            throw new MalformedBytesException(what + " has an invalid value: " + badValue.getMessage());
+        }
     }
 
     public int remaining() {
@@ -82,6 +105,16 @@ public final class ByteReader {
                     "the encoded data announces " + Plurals.count(count, "element") + ", but the limit is " + max);
         }
         return (int) count;
+    }
+
+    /** Reads a count of at most {@code countMax}, and that many elements. The list may be changed. */
+    public <T> List<T> readList(int countMax, Function<ByteReader, T> element) {
+        int count = readCount(countMax);
+        List<T> list = new ArrayList<>(Math.min(count, LIST_CAPACITY_MAX));
+        for (int i = 0; i < count; i++) {
+            list.add(element.apply(this));
+        }
+        return list;
     }
 
     public byte[] readRaw(int length) {

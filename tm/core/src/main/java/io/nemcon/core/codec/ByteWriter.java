@@ -3,6 +3,8 @@ package io.nemcon.core.codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.BiConsumer;
 
 /** A growing byte array, big-endian, with variable-length counts. Not thread-safe. */
 public final class ByteWriter {
@@ -80,6 +82,15 @@ public final class ByteWriter {
     /** Writes UTF-8. A single surrogate becomes a question mark, so names may not contain one. */
     public ByteWriter writeString(String value) {
         return writeBytes(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes the number of elements, then each of them. */
+    public <T> ByteWriter writeList(Collection<T> elements, BiConsumer<ByteWriter, T> writer) {
+        writeVar(elements.size());
+        for (T element : elements) {
+            writer.accept(this, element);
+        }
+        return this;
     }
 
     private void ensure(int more) {

@@ -6,10 +6,7 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Encodes the messages about waits. Decoding throws {@link MalformedBytesException} or IllegalArgumentException. */
 public final class WaitCodec {
@@ -31,19 +28,19 @@ public final class WaitCodec {
 
     public static byte[] encode(WaitReport report) {
         ByteWriter out = new ByteWriter().writeVar(report.session().index()).writeLong(report.round());
-        writeList(out, report.parts(), part -> {
+        out.writeVar(report.parts().size());
+        for (WaitReport.Part part : report.parts()) {
             part.gtrid().writeTo(out);
             out.writeVar(part.ageMs()).writeBoolean(part.ending());
-            writeList(out, part.holds(), holder -> write(out, holder));
-            writeList(out, part.waits(), wait -> write(out, wait));
-        });
+            out.writeList(part.holds(), WaitCodec::write).writeList(part.waits(), WaitCodec::write);
+        }
         return out.toByteArray();
     }
 
     public static WaitReport decodeReport(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         WaitReport report = new WaitReport(
-                new SessionId(in.readVar()), in.readLong(), readList(in, WaitReport.PARTS_MAX, WaitCodec::readPart));
+                new SessionId(in.readVar()), in.readLong(), in.readList(WaitReport.PARTS_MAX, WaitCodec::readPart));
         in.requireEnd("a report of waits");
         return report;
     }
@@ -53,20 +50,22 @@ public final class WaitCodec {
                 Gtrid.readFrom(in),
                 readMillis(in),
                 in.readBoolean(),
-                readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder),
-                readList(in, WaitReport.ITEMS_MAX, WaitCodec::readWait));
+                in.readList(WaitReport.ITEMS_MAX, WaitCodec::readHolder),
+                in.readList(WaitReport.ITEMS_MAX, WaitCodec::readWait));
     }
 
     private static void write(ByteWriter out, WaitReport.Wait wait) {
         out.writeLong(wait.number());
-        if (wait instanceof WaitReport.RowWait row) {
-            out.writeByte(ROW_WAIT).writeString(row.resource().value()).writeVar(row.waitedMs());
-            writeList(out, row.blockers(), holder -> write(out, holder));
-        } else if (wait instanceof WaitReport.PoolWait pool) {
-            out.writeByte(POOL_WAIT).writeString(pool.resource().value());
-            writeList(out, pool.holders(), gtrid -> gtrid.writeTo(out));
-        } else {
-            out.writeByte(LOCK_WAIT);
+        switch (wait) {
+            case WaitReport.RowWait row -> {
+                out.writeByte(ROW_WAIT).writeString(row.resource().value()).writeVar(row.waitedMs());
+                out.writeList(row.blockers(), WaitCodec::write);
+            }
+            case WaitReport.PoolWait pool -> {
+                out.writeByte(POOL_WAIT).writeString(pool.resource().value());
+                out.writeList(pool.holders(), (to, gtrid) -> gtrid.writeTo(to));
+            }
+            case WaitReport.LockWait _ -> out.writeByte(LOCK_WAIT);
         }
     }
 
@@ -80,22 +79,22 @@ public final class WaitCodec {
                         number,
                         new ResourceName(in.readString()),
                         readMillis(in),
-                        readList(in, WaitReport.ITEMS_MAX, WaitCodec::readHolder));
+                        in.readList(WaitReport.ITEMS_MAX, WaitCodec::readHolder));
             case POOL_WAIT ->
                 new WaitReport.PoolWait(
                         number,
                         new ResourceName(in.readString()),
-                        readList(in, WaitReport.HOLDERS_MAX, Gtrid::readFrom));
+                        in.readList(WaitReport.HOLDERS_MAX, Gtrid::readFrom));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known kind of wait");
         };
     }
 
     public static byte[] encode(WaitNotice notice) {
         ByteWriter out = new ByteWriter().writeLong(notice.round());
-        writeList(out, notice.wanted(), gtrid -> gtrid.writeTo(out));
-        writeList(out, notice.victims(), victim -> {
-            victim.gtrid().writeTo(out);
-            out.writeString(victim.why());
+        out.writeList(notice.wanted(), (to, gtrid) -> gtrid.writeTo(to));
+        out.writeList(notice.victims(), (to, victim) -> {
+            victim.gtrid().writeTo(to);
+            to.writeString(victim.why());
         });
         return out.writeBoolean(notice.inCycle()).toByteArray();
     }
@@ -104,37 +103,37 @@ public final class WaitCodec {
         ByteReader in = new ByteReader(bytes);
         WaitNotice notice = new WaitNotice(
                 in.readLong(),
-                readList(in, in.remaining(), Gtrid::readFrom),
-                readList(in, in.remaining(), from -> new WaitNotice.Victim(Gtrid.readFrom(from), from.readString())),
+                in.readList(in.remaining(), Gtrid::readFrom),
+                in.readList(in.remaining(), from -> new WaitNotice.Victim(Gtrid.readFrom(from), from.readString())),
                 in.readBoolean());
         in.requireEnd("a notice about waits");
         return notice;
     }
 
     public static byte[] encode(List<BlockedTransaction> blocked) {
-        ByteWriter out = new ByteWriter();
-        writeList(out, blocked, one -> {
+        ByteWriter out = new ByteWriter().writeVar(blocked.size());
+        for (BlockedTransaction one : blocked) {
             one.gtrid().writeTo(out);
             out.writeString(one.application())
                     .writeString(one.resource().value())
                     .writeVar(one.waitedMs());
             write(out, one.holder());
             out.writeString(one.holderApplication());
-        });
+        }
         return out.toByteArray();
     }
 
     public static List<BlockedTransaction> decodeBlocked(byte[] bytes) {
-        return readList(
-                new ByteReader(bytes),
-                BlockedTransaction.LISTED_MAX,
-                in -> new BlockedTransaction(
-                        Gtrid.readFrom(in),
-                        in.readString(),
-                        new ResourceName(in.readString()),
-                        in.readVar(),
-                        readHolder(in),
-                        in.readString()));
+        return new ByteReader(bytes)
+                .readList(
+                        BlockedTransaction.LISTED_MAX,
+                        in -> new BlockedTransaction(
+                                Gtrid.readFrom(in),
+                                in.readString(),
+                                new ResourceName(in.readString()),
+                                in.readVar(),
+                                readHolder(in),
+                                in.readString()));
     }
 
     private static void write(ByteWriter out, LockHolder holder) {
@@ -167,18 +166,5 @@ public final class WaitCodec {
 
     private static long readMillis(ByteReader in) {
         return Math.max(0, Math.min(in.readVar(), MILLIS_MAX));
-    }
-
-    private static <T> void writeList(ByteWriter out, List<T> items, Consumer<T> writer) {
-        out.writeVar(items.size());
-        items.forEach(writer);
-    }
-
-    private static <T> List<T> readList(ByteReader in, int countMax, Function<ByteReader, T> reader) {
-        List<T> items = new ArrayList<>();
-        for (int left = in.readCount(countMax); left > 0; left--) {
-            items.add(reader.apply(in));
-        }
-        return items;
     }
 }

@@ -18,7 +18,6 @@ import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.ResultCodec;
 import io.nemcon.core.protocol.SessionKind;
-import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.text.Plurals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -185,7 +184,7 @@ public final class LedgerSnapshot {
             out.writeVar(ledger.announcements.size());
             ledger.announcements.all().forEach(announced -> {
                 announced.gtrid().writeTo(out.writeVar(announced.place()));
-                writeBranches(out, announced.branches());
+                CommandCodec.writeDecidedBranches(out, announced.branches());
             });
         }
         if (deciders) {
@@ -422,28 +421,14 @@ public final class LedgerSnapshot {
         Enums.write(out, transaction.decision);
         Enums.write(out, transaction.reason);
         out.writeLong(transaction.decidedMs).writeVar(transaction.branchCount);
-        writeBranches(out, transaction.branches);
+        CommandCodec.writeDecidedBranches(out, transaction.branches);
         if (joins) {
             CommandCodec.writeSessions(out, transaction.joins);
         }
     }
 
-    private static void writeBranches(ByteWriter out, List<DecidedBranch> branches) {
-        out.writeVar(branches.size());
-        for (DecidedBranch branch : branches) {
-            out.writeString(branch.resource().value())
-                    .writeInt(branch.number())
-                    .writeString(branch.witness().evidence());
-        }
-    }
-
     private static List<DecidedBranch> readBranches(ByteReader in) {
-        List<DecidedBranch> branches = new ArrayList<>();
-        for (int left = in.readCount(Integer.MAX_VALUE); left > 0; left--) {
-            branches.add(
-                    new DecidedBranch(new ResourceName(in.readString()), in.readInt(), new Witness(in.readString())));
-        }
-        return branches;
+        return in.readList(Integer.MAX_VALUE, DecidedBranch::readFrom);
     }
 
     private static Transactions.Transaction readTransaction(ByteReader in, boolean joins) {
@@ -460,10 +445,7 @@ public final class LedgerSnapshot {
 
     private static void writeResource(ByteWriter out, Resources.Resource resource) {
         out.writeString(resource.name.value()).writeVar(resource.scannedThrough).writeLong(resource.scannedMs);
-        out.writeVar(resource.agents.size());
-        for (SessionId agent : resource.agents) {
-            out.writeVar(agent.index());
-        }
+        out.writeList(resource.agents, (to, agent) -> to.writeVar(agent.index()));
         out.writeVar(resource.words.size());
         resource.words.forEach((session, number) -> out.writeVar(session).writeVar(number));
     }
@@ -472,9 +454,7 @@ public final class LedgerSnapshot {
         Resources.Resource resource = resources.add(new ResourceName(in.readString()));
         resource.scannedThrough = in.readVar();
         resource.scannedMs = in.readLong();
-        for (int left = in.readCount(Limits.AGENTS_PER_RESOURCE_MAX); left > 0; left--) {
-            resource.agents.add(new SessionId(in.readVar()));
-        }
+        resource.agents.addAll(in.readList(Limits.AGENTS_PER_RESOURCE_MAX, from -> new SessionId(from.readVar())));
         for (int left = in.readCount(Limits.SESSIONS_ALIVE_MAX); left > 0; left--) {
             resource.words.put(in.readVar(), in.readVar());
         }

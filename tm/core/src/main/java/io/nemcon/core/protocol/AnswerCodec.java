@@ -9,9 +9,7 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.Clearance;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Encodes answers for the wire. */
@@ -29,8 +27,8 @@ public final class AnswerCodec {
     private static final int TRANSACTION = 8;
     private static final int REHEARSED = 10;
     private static final int STANDING = 11;
-    static final int LOCKS = 20;
-    static final int CLAIMS = 21;
+    private static final int LOCKS = 20;
+    private static final int CLAIMS = 21;
     private static final int RESOURCES = 12; // 9 was without the age of unfinished decisions
 
     private static final int DECIDERS = 13;
@@ -48,38 +46,28 @@ public final class AnswerCodec {
     public static byte[] encode(Answer answer) {
         ByteWriter out = new ByteWriter(256);
         switch (answer) {
-            case Answer.Outcomes outcomes -> {
-                out.writeByte(OUTCOMES);
-                writeList(out, outcomes.outcomes(), AnswerCodec::writeOutcome);
-            }
+            case Answer.Outcomes outcomes ->
+                out.writeByte(OUTCOMES).writeList(outcomes.outcomes(), AnswerCodec::writeOutcome);
             case Answer.Unfinished unfinished -> {
                 out.writeByte(UNFINISHED).writeVar(unfinished.index()).writeBoolean(unfinished.scanWanted());
-                writeList(out, unfinished.branches(), AnswerCodec::writeUnfinished);
+                out.writeList(unfinished.branches(), AnswerCodec::writeUnfinished);
             }
-            case Answer.Sessions sessions -> {
-                out.writeByte(SESSIONS);
-                writeList(out, sessions.sessions(), AnswerCodec::writeSession);
-            }
-            case Answer.Incidents incidents -> {
-                out.writeByte(INCIDENTS);
-                writeList(out, incidents.incidents(), IncidentCodec::write);
-                out.writeBoolean(incidents.more());
-            }
-            case Answer.Status status -> {
-                out.writeByte(STATUS);
-                writeStatus(out, status);
-            }
-            case Answer.Transactions transactions -> {
-                out.writeByte(TRANSACTIONS);
-                writeList(out, transactions.transactions(), OperatorRows::writeTransaction);
-                out.writeBoolean(transactions.more());
-            }
+            case Answer.Sessions sessions ->
+                out.writeByte(SESSIONS).writeList(sessions.sessions(), AnswerCodec::writeSession);
+            case Answer.Incidents incidents ->
+                out.writeByte(INCIDENTS)
+                        .writeList(incidents.incidents(), IncidentCodec::write)
+                        .writeBoolean(incidents.more());
+            case Answer.Status status -> writeStatus(out.writeByte(STATUS), status);
+            case Answer.Transactions transactions ->
+                out.writeByte(TRANSACTIONS)
+                        .writeList(transactions.transactions(), OperatorRows::writeTransaction)
+                        .writeBoolean(transactions.more());
             case Answer.TransactionDetail detail -> OperatorRows.writeDetail(out.writeByte(TRANSACTION), detail);
-            case Answer.Resources resources -> {
-                out.writeByte(RESOURCES);
-                writeList(out, resources.resources(), OperatorRows::writeResource);
-                out.writeBoolean(resources.more());
-            }
+            case Answer.Resources resources ->
+                out.writeByte(RESOURCES)
+                        .writeList(resources.resources(), OperatorRows::writeResource)
+                        .writeBoolean(resources.more());
             case Answer.Rehearsed rehearsed -> out.writeByte(REHEARSED).writeString(rehearsed.refusal());
             case Answer.Standing standing ->
                 out.writeByte(STANDING).writeVar(standing.mark()).writeVar(standing.incident());
@@ -90,8 +78,8 @@ public final class AnswerCodec {
             case Answer.Marker marker ->
                 out.writeByte(MARKER).writeString(marker.witness().evidence());
             case Answer.JoinKeys keys -> out.writeByte(JOIN_KEYS).writeBoolean(keys.knownToAll());
-            case Answer.Agents agents -> writeList(out.writeByte(AGENTS), agents.agents(), AnswerCodec::writeAgent);
-            case Answer.Clearances cleared -> writeList(out.writeByte(CLEARANCES), cleared.clearances(), Enums::write);
+            case Answer.Agents agents -> out.writeByte(AGENTS).writeList(agents.agents(), AnswerCodec::writeAgent);
+            case Answer.Clearances cleared -> out.writeByte(CLEARANCES).writeList(cleared.clearances(), Enums::write);
             case PrimaryAnswer primary -> PrimaryCodec.write(out, primary);
             case Answer.LogPosition reached ->
                 out.writeByte(LOG_POSITION).writeLong(reached.timeline()).writeLong(reached.position());
@@ -100,14 +88,14 @@ public final class AnswerCodec {
                 DeciderCodec.writeResources(out, deciders.silent());
             }
             case Answer.Audit audit -> {
-                writeList(out.writeByte(AUDIT).writeBoolean(audit.kept()), audit.rows(), OperatorRows::writeAudit);
+                out.writeByte(AUDIT).writeBoolean(audit.kept()).writeList(audit.rows(), OperatorRows::writeAudit);
                 out.writeBoolean(audit.more());
             }
             case LockAnswer.Locks locks -> {
-                writeList(out.writeByte(LOCKS), locks.locks(), LockCodec::writeLock);
+                out.writeByte(LOCKS).writeList(locks.locks(), LockCodec::writeLock);
                 out.writeBoolean(locks.more());
             }
-            case LockAnswer.Claims claims -> writeList(out.writeByte(CLAIMS), claims.claims(), LockCodec::writeClaim);
+            case LockAnswer.Claims claims -> out.writeByte(CLAIMS).writeList(claims.claims(), LockCodec::writeClaim);
             case RegistryAnswer registry -> RegistryCodec.write(out, registry);
         }
         return out.toByteArray();
@@ -115,15 +103,7 @@ public final class AnswerCodec {
 
     /** @throws MalformedBytesException if these bytes are no answer of this version */
     public static Answer decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        Answer answer;
-        try {
-            answer = readTagged(in);
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("an answer has an invalid value: " + badValue.getMessage());
-        }
-        in.requireEnd("an answer");
-        return answer;
+        return ByteReader.decode(bytes, "an answer", AnswerCodec::readTagged);
     }
 
     private static Answer readTagged(ByteReader in) {
@@ -150,7 +130,8 @@ public final class AnswerCodec {
             case LOG_POSITION -> new Answer.LogPosition(in.readLong(), in.readLong());
             case DECIDERS -> new Answer.Deciders(DeciderCodec.readResources(in), DeciderCodec.readResources(in));
             case AUDIT -> new Answer.Audit(in.readBoolean(), readList(in, OperatorRows::readAudit), in.readBoolean());
-            case LOCKS, CLAIMS -> LockCodec.read(tag, in);
+            case LOCKS -> new LockAnswer.Locks(readList(in, LockCodec::readLock), in.readBoolean());
+            case CLAIMS -> new LockAnswer.Claims(readList(in, LockCodec::readClaim));
             case RegistryCodec.SERVICES, RegistryCodec.INSTANCES, RegistryCodec.SAME_INSTANCES ->
                 RegistryCodec.readAnswer(tag, in);
             default ->
@@ -225,9 +206,9 @@ public final class AnswerCodec {
                 .writeVar(status.transactionsUnfinished())
                 .writeVar(status.committed())
                 .writeVar(status.incidentsOpen());
-        writeList(out, status.resources(), (to, resource) -> {
+        out.writeList(status.resources(), (to, resource) -> {
             to.writeString(resource.resource().value());
-            writeList(to, resource.agents(), (bytes, agent) -> bytes.writeVar(agent.index()));
+            to.writeList(resource.agents(), (bytes, agent) -> bytes.writeVar(agent.index()));
             to.writeVar(resource.scannedThrough()).writeVar(resource.unfinished());
         });
     }
@@ -251,19 +232,7 @@ public final class AnswerCodec {
                                 from.readCount(Integer.MAX_VALUE))));
     }
 
-    static <T> void writeList(ByteWriter out, List<T> rows, BiConsumer<ByteWriter, T> writer) {
-        out.writeVar(rows.size());
-        for (T row : rows) {
-            writer.accept(out, row);
-        }
-    }
-
     static <T> List<T> readList(ByteReader in, Function<ByteReader, T> reader) {
-        int count = in.readCount(ROWS_MAX);
-        List<T> rows = new ArrayList<>(Math.min(count, 1_024));
-        for (int i = 0; i < count; i++) {
-            rows.add(reader.apply(in));
-        }
-        return rows;
+        return in.readList(ROWS_MAX, reader);
     }
 }

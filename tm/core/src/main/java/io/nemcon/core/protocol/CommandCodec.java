@@ -9,7 +9,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -190,13 +189,7 @@ public final class CommandCodec {
 
     private static SessionCommand readBody(int tag, ByteReader in) {
         return switch (tag) {
-            case DECIDE ->
-                new SessionCommand.Decide(
-                        Gtrid.readFrom(in),
-                        Enums.read(in, Decision.values()),
-                        Enums.read(in, Reason.values()),
-                        readDecidedBranches(in));
-            case DECIDE_JOINED -> readJoined(in);
+            case DECIDE, DECIDE_JOINED -> readDecide(tag, in);
             case JOIN -> new SessionCommand.Join(Gtrid.readFrom(in));
             case JOIN_WITH_KEY -> readJoinWithKey(in);
             case DESCRIBE_SERVICE -> SessionCommand.DescribeService.readFrom(in);
@@ -221,27 +214,30 @@ public final class CommandCodec {
 
     private static SessionCommand readLockBody(int tag, ByteReader in) {
         return switch (tag) {
-            case DECIDE_LOCKED -> readLocked(in);
+            case DECIDE_LOCKED -> readDecide(tag, in);
             case ACQUIRE -> LockCodec.readAcquire(in);
             case ACQUIRE_JOINED -> new LockCommand.AcquireJoined(Gtrid.readFrom(in), LockCodec.readAcquire(in));
-            case RELEASE -> new LockCommand.Release(LockCodec.readNumbers(in, LockCommand.Release.CLAIMS_MAX));
+            case RELEASE -> new LockCommand.Release(in.readList(LockCommand.Release.CLAIMS_MAX, ByteReader::readVar));
             case RESERVE -> new LockCommand.Reserve(in.readVar(), in.readVar());
             case ANNOUNCE ->
                 new LockCommand.Announce(
-                        Gtrid.readFrom(in), readDecidedBranches(in), LockCodec.readNumbers(in, TOKENS_MAX));
+                        Gtrid.readFrom(in), readDecidedBranches(in), in.readList(TOKENS_MAX, ByteReader::readVar));
             default -> new LockCommand.AskBack(new LockName(in.readString()));
         };
     }
 
-    private static SessionCommand readLocked(ByteReader in) {
+    private static SessionCommand readDecide(int tag, ByteReader in) {
         SessionCommand.Decide decide = new SessionCommand.Decide(
                 Gtrid.readFrom(in),
                 Enums.read(in, Decision.values()),
                 Enums.read(in, Reason.values()),
                 readDecidedBranches(in),
-                readSessions(in),
-                LockCodec.readNumbers(in, TOKENS_MAX));
-        if (decide.tokens().isEmpty()) {
+                tag == DECIDE ? List.of() : readSessions(in),
+                tag == DECIDE_LOCKED ? in.readList(TOKENS_MAX, ByteReader::readVar) : List.of());
+        if (tag == DECIDE_JOINED && decide.joins().isEmpty()) {
+            throw new MalformedBytesException("a DECIDE command with joined services names no joined session");
+        }
+        if (tag == DECIDE_LOCKED && decide.tokens().isEmpty()) {
             throw new MalformedBytesException("a DECIDE command that depends on locks has no fencing token");
         }
         return decide;
@@ -255,60 +251,27 @@ public final class CommandCodec {
         return join;
     }
 
-    private static SessionCommand readJoined(ByteReader in) {
-        SessionCommand.Decide decide = new SessionCommand.Decide(
-                Gtrid.readFrom(in),
-                Enums.read(in, Decision.values()),
-                Enums.read(in, Reason.values()),
-                readDecidedBranches(in),
-                readSessions(in));
-        if (decide.joins().isEmpty()) {
-            throw new MalformedBytesException("a DECIDE command with joined services names no joined session");
-        }
-        return decide;
-    }
-
     public static List<SessionId> readSessions(ByteReader in) {
-        int count = in.readCount(JOINS_MAX);
-        List<SessionId> sessions = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            sessions.add(new SessionId(in.readVar()));
-        }
-        return sessions;
+        return in.readList(JOINS_MAX, from -> new SessionId(from.readVar()));
     }
 
     public static void writeSessions(ByteWriter out, List<SessionId> sessions) {
-        out.writeVar(sessions.size());
-        sessions.forEach(session -> out.writeVar(session.index()));
+        out.writeList(sessions, (to, session) -> to.writeVar(session.index()));
     }
 
     static List<DecidedBranch> readDecidedBranches(ByteReader in) {
-        int count = in.readCount(BRANCHES_MAX);
-        List<DecidedBranch> branches = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            branches.add(
-                    new DecidedBranch(new ResourceName(in.readString()), in.readInt(), new Witness(in.readString())));
-        }
-        return branches;
+        return in.readList(BRANCHES_MAX, DecidedBranch::readFrom);
     }
 
     private static List<FinishedBranch> readFinishedBranches(ByteReader in) {
-        int count = in.readCount(FINISHED_MAX);
-        List<FinishedBranch> branches = new ArrayList<>(count);
         GtridSeries series = new GtridSeries();
-        for (int i = 0; i < count; i++) {
-            branches.add(new FinishedBranch(new BranchId(series.read(in), in.readLong(), in.readInt())));
-        }
-        return branches;
+        return in.readList(
+                FINISHED_MAX,
+                from -> new FinishedBranch(new BranchId(series.read(from), from.readLong(), from.readInt())));
     }
 
-    static void writeDecidedBranches(ByteWriter out, List<DecidedBranch> branches) {
-        out.writeVar(branches.size());
-        for (DecidedBranch branch : branches) {
-            out.writeString(branch.resource().value())
-                    .writeInt(branch.number())
-                    .writeString(branch.witness().evidence());
-        }
+    public static void writeDecidedBranches(ByteWriter out, List<DecidedBranch> branches) {
+        out.writeList(branches, (to, branch) -> branch.writeTo(to));
     }
 
     static BranchId readBranchId(ByteReader in) {
@@ -376,7 +339,8 @@ public final class CommandCodec {
                 joined.gtrid().writeTo(begin(out, ACQUIRE_JOINED, header));
                 LockCodec.writeAcquire(out, joined.acquire());
             }
-            case LockCommand.Release release -> LockCodec.writeNumbers(begin(out, RELEASE, header), release.claims());
+            case LockCommand.Release release ->
+                begin(out, RELEASE, header).writeList(release.claims(), ByteWriter::writeVar);
             case LockCommand.Reserve reserve ->
                 begin(out, RESERVE, header).writeVar(reserve.claim()).writeVar(reserve.minimumMs());
             case LockCommand.AskBack ask ->
@@ -384,7 +348,7 @@ public final class CommandCodec {
             case LockCommand.Announce announce -> {
                 announce.gtrid().writeTo(begin(out, ANNOUNCE, header));
                 writeDecidedBranches(out, announce.branches());
-                LockCodec.writeNumbers(out, announce.tokens());
+                out.writeList(announce.tokens(), ByteWriter::writeVar);
             }
         }
     }
@@ -410,7 +374,7 @@ public final class CommandCodec {
             writeSessions(out, command.joins());
         }
         if (locked) {
-            LockCodec.writeNumbers(out, command.tokens());
+            out.writeList(command.tokens(), ByteWriter::writeVar);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.nemcon.core.protocol;
 
+import io.nemcon.core.codec.ByteReader;
+import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
@@ -9,5 +11,13 @@ public record DecidedBranch(ResourceName resource, int number, Witness witness) 
 
     public BranchId id(Gtrid gtrid) {
         return BranchId.of(gtrid, resource, number);
+    }
+
+    public static DecidedBranch readFrom(ByteReader in) {
+        return new DecidedBranch(new ResourceName(in.readString()), in.readInt(), new Witness(in.readString()));
+    }
+
+    public void writeTo(ByteWriter out) {
+        out.writeString(resource.value()).writeInt(number).writeString(witness.evidence());
     }
 }

@@ -10,7 +10,6 @@ import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Encodes commands and queries about databases that decide. Tags are never reused. */
 final class DeciderCodec {
@@ -118,7 +117,7 @@ final class DeciderCodec {
             case DeciderCommand.Counted counted -> {
                 out.writeString(counted.resource().value());
                 counted.counter().writeTo(out).writeBoolean(counted.first());
-                AnswerCodec.writeList(out, counted.verified(), ByteWriter::writeLong);
+                out.writeList(counted.verified(), ByteWriter::writeLong);
             }
         }
     }
@@ -153,7 +152,7 @@ final class DeciderCodec {
                         new ResourceName(in.readString()),
                         PrimaryAnswer.Counter.readFrom(in),
                         in.readBoolean(),
-                        readList(in, DeciderCommand.Counted.COUNTERS_MAX, ByteReader::readLong));
+                        in.readList(DeciderCommand.Counted.COUNTERS_MAX, ByteReader::readLong));
             case KEEPS_LOCKS -> new DeciderCommand.KeepsLocks(readResources(in));
             case LOOKED_THROUGH -> new DeciderCommand.LookedThrough(new ResourceName(in.readString()), readGtrids(in));
             default -> throw new MalformedBytesException("tag " + tag + " is not a known command about last resources");
@@ -200,12 +199,11 @@ final class DeciderCodec {
     }
 
     static void writeResources(ByteWriter out, List<ResourceName> resources) {
-        out.writeVar(resources.size());
-        resources.forEach(resource -> out.writeString(resource.value()));
+        out.writeList(resources, (to, resource) -> to.writeString(resource.value()));
     }
 
     static List<ResourceName> readResources(ByteReader in) {
-        return readList(in, DeciderCommand.DecidesIn.RESOURCES_MAX, from -> new ResourceName(from.readString()));
+        return in.readList(DeciderCommand.DecidesIn.RESOURCES_MAX, from -> new ResourceName(from.readString()));
     }
 
     private static DeciderCommand.Settle readSettleWithTags(ByteReader in) {
@@ -220,13 +218,12 @@ final class DeciderCodec {
 
     private static void writeGtrids(ByteWriter out, List<Gtrid> gtrids) {
         GtridSeries series = new GtridSeries();
-        out.writeVar(gtrids.size());
-        gtrids.forEach(gtrid -> series.write(out, gtrid));
+        out.writeList(gtrids, series::write);
     }
 
     private static List<Gtrid> readGtrids(ByteReader in) {
         GtridSeries series = new GtridSeries();
-        return readList(in, DeciderCommand.Settle.GTRIDS_MAX, series::read);
+        return in.readList(DeciderCommand.Settle.GTRIDS_MAX, series::read);
     }
 
     private static void writeCommitted(ByteWriter out, List<DeciderCommand.CommittedThere> transactions) {
@@ -240,18 +237,8 @@ final class DeciderCodec {
 
     private static List<DeciderCommand.CommittedThere> readCommitted(ByteReader in) {
         GtridSeries series = new GtridSeries();
-        return readList(
-                in,
+        return in.readList(
                 DeciderCommand.Committed.TRANSACTIONS_MAX,
                 from -> new DeciderCommand.CommittedThere(series.read(from), CommandCodec.readDecidedBranches(from)));
-    }
-
-    private static <T> List<T> readList(ByteReader in, int countMax, Function<ByteReader, T> reader) {
-        int count = in.readCount(countMax);
-        List<T> all = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            all.add(reader.apply(in));
-        }
-        return all;
     }
 }

@@ -3,7 +3,6 @@ package io.nemcon.core.protocol;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes log entries: format version, leader's time, count, and the commands, each with its length. */
@@ -19,11 +18,8 @@ public final class EntryCodec {
     /** Joins commands that {@link CommandCodec} has encoded. */
     public static byte[] encode(long leaderTimeMs, List<byte[]> commands) {
         ByteWriter out = new ByteWriter(64 + 160 * commands.size());
-        out.writeByte(FORMAT_VERSION).writeLong(leaderTimeMs).writeVar(commands.size());
-        for (byte[] command : commands) {
-            out.writeBytes(command);
-        }
-        return out.toByteArray();
+        out.writeByte(FORMAT_VERSION).writeLong(leaderTimeMs);
+        return out.writeList(commands, ByteWriter::writeBytes).toByteArray();
     }
 
     public static byte[] encode(Entry entry) {
@@ -42,11 +38,7 @@ public final class EntryCodec {
                             + "; upgrade this node before the group uses it");
         }
         long leaderTimeMs = in.readLong();
-        int count = in.readCount(COMMANDS_MAX);
-        List<Command> commands = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            commands.add(CommandCodec.decode(in.readPart()));
-        }
+        List<Command> commands = in.readList(COMMANDS_MAX, from -> CommandCodec.decode(from.readPart()));
         in.requireEnd("a log entry");
         return new Entry(leaderTimeMs, commands);
     }

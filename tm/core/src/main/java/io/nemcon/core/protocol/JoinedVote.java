@@ -36,18 +36,14 @@ public record JoinedVote(SessionId session, Gtrid gtrid, Vote vote, List<Decided
 
     /** @throws MalformedBytesException if these bytes are no vote of this version */
     public static JoinedVote fromBytes(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            JoinedVote vote = new JoinedVote(
-                    new SessionId(in.readVar()),
-                    Gtrid.readFrom(in),
-                    Enums.read(in, Vote.values()),
-                    CommandCodec.readDecidedBranches(in),
-                    in.readString());
-            in.requireEnd("a vote");
-            return vote;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a vote has an invalid value: " + badValue.getMessage());
-        }
+        return ByteReader.decode(
+                bytes,
+                "a vote",
+                in -> new JoinedVote(
+                        new SessionId(in.readVar()),
+                        Gtrid.readFrom(in),
+                        Enums.read(in, Vote.values()),
+                        CommandCodec.readDecidedBranches(in),
+                        in.readString()));
     }
 }

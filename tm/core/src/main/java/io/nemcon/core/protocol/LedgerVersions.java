@@ -168,78 +168,55 @@ public record LedgerVersions(int newest, ToIntFunction<Command> neededBy) {
     public static final LedgerVersions OURS = new LedgerVersions(WITH_TOKENS_FROM_TIME, LedgerVersions::broughtBy);
 
     private static int broughtBy(Command command) {
-        if (command instanceof Command.FromOperator operator) {
-            if (operator.body() instanceof OperatorCommand.DeclareRestore) {
-                return WITH_HELD_BRANCHES;
-            }
-            if (operator.body() instanceof OperatorCommand.ChooseOnLoss) {
-                return WITH_QUICK_RESUMPTION;
-            }
-            if (operator.body() instanceof OperatorCommand.BindResource) {
-                return WITH_PRIMARIES;
-            }
-            if (operator.body() instanceof OperatorCommand.RemoveInstance) {
-                return WITH_LARGE_SITES;
-            }
-            return operator.body() instanceof OperatorCommand.Note ? WITH_AUDIT : FIRST;
-        }
-        if (command instanceof Command.OpenSession open) {
-            return open.credential().isEmpty() ? FIRST : WITH_CREDENTIALS;
-        }
-        if (command instanceof Command.UpdateForeign update) {
-            if (update.documents().stream()
-                    .anyMatch(text -> text.length() > Command.UpdateForeign.SHORT_DOCUMENT_LENGTH)) {
-                return WITH_LARGE_SITES;
-            }
-            return update.source().hasDocuments() ? WITH_DISCOVERY_PORTS : WITH_FOREIGN_INSTANCES;
-        }
-        if (!(command instanceof Command.FromSession request)) {
-            return FIRST;
-        }
-        if (request.body() instanceof SessionCommand.DescribeService
-                || (request.body() instanceof SessionCommand.Join join && join.key() != SessionCommand.Join.NO_KEY)) {
-            return WITH_JOIN_KEYS;
-        }
-        if (request.body() instanceof DeciderCommand.Moved) {
-            return WITH_MOVES;
-        }
-        if (request.body() instanceof DeciderCommand.ServerFound) {
-            return WITH_PRIMARIES;
-        }
-        if (request.body() instanceof DeciderCommand.Counted) {
-            return WITH_COUNTERS;
-        }
-        if (request.body() instanceof LockCommand.Reserve) {
-            return WITH_MINIMUM_TIMES;
-        }
-        if (request.body() instanceof DeciderCommand.UsedDatabases) {
-            return WITH_USED_DATABASES;
-        }
-        if (request.body() instanceof LockCommand.AcquireJoined) {
-            return WITH_JOINED_LOCKS;
-        }
-        if (request.body() instanceof DeciderCommand.DecidesNoMore
-                || request.body() instanceof DeciderCommand.Admitted
-                || request.body() instanceof DeciderCommand.Unreported
-                || request.body() instanceof DeciderCommand.Reached
-                || request.body() instanceof DeciderCommand.Settle settle
-                        && !settle.deciders().isEmpty()) {
-            return WITH_DECIDER_TAGS;
-        }
-        if (request.body() instanceof DeciderCommand.KeepsLocks
-                || request.body() instanceof DeciderCommand.LookedThrough) {
-            return WITH_KEPT_LOCKS;
-        }
-        if (request.body() instanceof DeciderCommand) {
-            return WITH_DECIDERS;
-        }
-        if (request.body() instanceof SessionCommand.Recognize) {
-            return WITH_DATABASES;
-        }
-        if (request.body() instanceof LockCommand.Announce announce) {
-            return announce.branches().isEmpty() ? WITH_ANNOUNCED_LOCKS : WITH_ANNOUNCEMENTS;
-        }
-        return FIRST;
+        return switch (command) {
+            case Command.FromSession request -> broughtBy(request.body());
+            case Command.FromOperator operator -> broughtBy(operator.body());
+            case Command.OpenSession open -> open.credential().isEmpty() ? FIRST : WITH_CREDENTIALS;
+            case Command.UpdateForeign update when hasLongDocument(update) -> WITH_LARGE_SITES;
+            case Command.UpdateForeign update ->
+                update.source().hasDocuments() ? WITH_DISCOVERY_PORTS : WITH_FOREIGN_INSTANCES;
+            default -> FIRST;
+        };
+    }
+
+    private static boolean hasLongDocument(Command.UpdateForeign update) {
+        return update.documents().stream()
+                .anyMatch(text -> text.length() > Command.UpdateForeign.SHORT_DOCUMENT_LENGTH);
+    }
+
+    private static int broughtBy(OperatorCommand command) {
+        return switch (command) {
+            case OperatorCommand.DeclareRestore _ -> WITH_HELD_BRANCHES;
+            case OperatorCommand.ChooseOnLoss _ -> WITH_QUICK_RESUMPTION;
+            case OperatorCommand.BindResource _ -> WITH_PRIMARIES;
+            case OperatorCommand.RemoveInstance _ -> WITH_LARGE_SITES;
+            case OperatorCommand.Note _ -> WITH_AUDIT;
+            default -> FIRST;
+        };
+    }
+
+    private static int broughtBy(SessionCommand command) {
+        return switch (command) {
+            case SessionCommand.DescribeService _ -> WITH_JOIN_KEYS;
+            case SessionCommand.Join join when join.key() != SessionCommand.Join.NO_KEY -> WITH_JOIN_KEYS;
+            case SessionCommand.Recognize _ -> WITH_DATABASES;
+            case DeciderCommand.Moved _ -> WITH_MOVES;
+            case DeciderCommand.ServerFound _ -> WITH_PRIMARIES;
+            case DeciderCommand.Counted _ -> WITH_COUNTERS;
+            case DeciderCommand.UsedDatabases _ -> WITH_USED_DATABASES;
+            case DeciderCommand.DecidesNoMore _,
+                    DeciderCommand.Admitted _,
+                    DeciderCommand.Unreported _,
+                    DeciderCommand.Reached _ -> WITH_DECIDER_TAGS;
+            case DeciderCommand.Settle settle when !settle.deciders().isEmpty() -> WITH_DECIDER_TAGS;
+            case DeciderCommand.KeepsLocks _, DeciderCommand.LookedThrough _ -> WITH_KEPT_LOCKS;
+            case DeciderCommand _ -> WITH_DECIDERS;
+            case LockCommand.Reserve _ -> WITH_MINIMUM_TIMES;
+            case LockCommand.AcquireJoined _ -> WITH_JOINED_LOCKS;
+            case LockCommand.Announce announce ->
+                announce.branches().isEmpty() ? WITH_ANNOUNCED_LOCKS : WITH_ANNOUNCEMENTS;
+            default -> FIRST;
+        };
     }
 
     /**

@@ -2,10 +2,8 @@ package io.nemcon.core.protocol;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
-import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.id.SessionId;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes commands, queries and answers about locks, without their tags. */
@@ -27,12 +25,12 @@ public final class LockCodec {
     public static LockCommand.Acquire readAcquire(ByteReader in) {
         long thread = in.readVar();
         long sequence = in.readVar();
-        int count = in.readCount(LockCommand.Acquire.LOCKS_MAX);
-        List<LockWant> wants = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            wants.add(new LockWant(new LockName(in.readString()), readPermits(in), readPermits(in)));
-        }
+        List<LockWant> wants = in.readList(LockCommand.Acquire.LOCKS_MAX, LockCodec::readWant);
         return new LockCommand.Acquire(thread, sequence, wants, in.readBoolean(), readInt(in), in.readString());
+    }
+
+    private static LockWant readWant(ByteReader in) {
+        return new LockWant(new LockName(in.readString()), readPermits(in), readPermits(in));
     }
 
     /** Returns 0, which takes one byte, for an exclusive lock: most are. */
@@ -49,24 +47,10 @@ public final class LockCodec {
         return in.readCount(Integer.MAX_VALUE);
     }
 
-    static void writeNumbers(ByteWriter out, List<Long> numbers) {
-        out.writeVar(numbers.size());
-        numbers.forEach(out::writeVar);
-    }
-
-    static List<Long> readNumbers(ByteReader in, int countMax) {
-        int count = in.readCount(countMax);
-        List<Long> numbers = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            numbers.add(in.readVar());
-        }
-        return numbers;
-    }
-
     static void writeLock(ByteWriter out, LockAnswer.LockInfo lock) {
         out.writeString(lock.lock().value()).writeVar(lock.capacity());
-        AnswerCodec.writeList(out.writeVar(lock.holderCount()), lock.holders(), LockCodec::writeClaimant);
-        AnswerCodec.writeList(out.writeVar(lock.waiterCount()), lock.waiters(), LockCodec::writeClaimant);
+        out.writeVar(lock.holderCount()).writeList(lock.holders(), LockCodec::writeClaimant);
+        out.writeVar(lock.waiterCount()).writeList(lock.waiters(), LockCodec::writeClaimant);
     }
 
     static LockAnswer.LockInfo readLock(ByteReader in) {
@@ -109,14 +93,5 @@ public final class LockCodec {
 
     static LockAnswer.ClaimInfo readClaim(ByteReader in) {
         return new LockAnswer.ClaimInfo(in.readVar(), Enums.read(in, LockAnswer.ClaimState.values()), in.readVar());
-    }
-
-    static LockAnswer read(int tag, ByteReader in) {
-        return switch (tag) {
-            case AnswerCodec.LOCKS ->
-                new LockAnswer.Locks(AnswerCodec.readList(in, LockCodec::readLock), in.readBoolean());
-            case AnswerCodec.CLAIMS -> new LockAnswer.Claims(AnswerCodec.readList(in, LockCodec::readClaim));
-            default -> throw new MalformedBytesException("answer tag " + tag + " is not a known answer about locks");
-        };
     }
 }

@@ -26,7 +26,7 @@ final class OperatorRows {
                 .writeBoolean(info.ownerAlive())
                 .writeVar(info.branches())
                 .writeVar(info.unfinished());
-        AnswerCodec.writeList(out, info.resources(), (to, resource) -> to.writeString(resource.value()));
+        out.writeList(info.resources(), (to, resource) -> to.writeString(resource.value()));
     }
 
     static TransactionInfo readTransaction(ByteReader in) {
@@ -45,14 +45,8 @@ final class OperatorRows {
 
     static void writeDetail(ByteWriter out, TransactionDetail detail) {
         writeTransaction(out, detail.info());
-        AnswerCodec.writeList(
-                out,
-                detail.left(),
-                (to, branch) -> to.writeString(branch.resource().value())
-                        .writeInt(branch.number())
-                        .writeString(branch.witness().evidence()));
-        AnswerCodec.writeList(
-                out,
+        CommandCodec.writeDecidedBranches(out, detail.left());
+        out.writeList(
                 detail.joined(),
                 (to, one) -> to.writeVar(one.session().index())
                         .writeString(one.name())
@@ -63,16 +57,13 @@ final class OperatorRows {
             Enums.write(out, resolution.decision());
             out.writeString(resolution.who()).writeString(resolution.why()).writeLong(resolution.resolvedMs());
         }
-        AnswerCodec.writeList(out, detail.incidents(), IncidentCodec::write);
+        out.writeList(detail.incidents(), IncidentCodec::write);
     }
 
     static TransactionDetail readDetail(ByteReader in) {
         return new TransactionDetail(
                 readTransaction(in),
-                AnswerCodec.readList(
-                        in,
-                        from -> new DecidedBranch(
-                                new ResourceName(from.readString()), from.readInt(), new Witness(from.readString()))),
+                AnswerCodec.readList(in, DecidedBranch::readFrom),
                 AnswerCodec.readList(
                         in,
                         from -> new JoinedSession(
@@ -86,7 +77,7 @@ final class OperatorRows {
 
     static void writeResource(ByteWriter out, ResourceRow row) {
         out.writeString(row.resource().value()).writeVar(row.agentCount());
-        AnswerCodec.writeList(out, row.agents(), AnswerCodec::writeSession);
+        out.writeList(row.agents(), AnswerCodec::writeSession);
         out.writeLong(row.scannedMs())
                 .writeBoolean(row.scanWanted())
                 .writeVar(row.unfinished())

@@ -21,19 +21,19 @@ final class PrimaryCodec {
     static void write(ByteWriter out, PrimaryAnswer answer) {
         if (answer instanceof PrimaryAnswer.Servers known) {
             out.writeByte(SERVERS).writeBoolean(known.bindable()).writeVar(known.version());
-            AnswerCodec.writeList(out, known.servers(), (to, server) -> server.writeTo(to));
+            out.writeList(known.servers(), (to, server) -> server.writeTo(to));
             Enums.write(out.writeVar(known.agentsAwaited()), known.duty());
         } else if (answer instanceof PrimaryAnswer.Counters counters) {
             out.writeByte(COUNTERS).writeBoolean(counters.supported());
-            AnswerCodec.writeList(out, counters.ofLivingSessions(), (to, counter) -> counter.writeTo(to));
-            AnswerCodec.writeList(out, counters.ofEndedSessions(), (to, counter) -> counter.writeTo(to));
+            out.writeList(counters.ofLivingSessions(), (to, counter) -> counter.writeTo(to));
+            out.writeList(counters.ofEndedSessions(), (to, counter) -> counter.writeTo(to));
             out.writeVar(counters.lastCrashIndex());
         } else if (answer instanceof PrimaryAnswer.Aliases found) {
-            AnswerCodec.writeList(
-                    out.writeByte(ALIASES),
-                    found.aliases(),
-                    (to, alias) -> to.writeString(alias.recovered().value())
-                            .writeString(alias.other().value()));
+            out.writeByte(ALIASES)
+                    .writeList(
+                            found.aliases(),
+                            (to, alias) -> to.writeString(alias.recovered().value())
+                                    .writeString(alias.other().value()));
         }
     }
 

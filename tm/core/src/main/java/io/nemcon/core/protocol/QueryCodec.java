@@ -7,7 +7,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Query.RestoreQuery;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes queries for the wire. */
@@ -42,10 +41,7 @@ public final class QueryCodec {
     public static byte[] encode(Query query) {
         ByteWriter out = new ByteWriter(64);
         switch (query) {
-            case Query.Outcomes outcomes -> {
-                out.writeByte(OUTCOMES);
-                writeGtrids(out, outcomes.gtrids());
-            }
+            case Query.Outcomes outcomes -> writeGtrids(out.writeByte(OUTCOMES), outcomes.gtrids());
             case Query.Unfinished unfinished ->
                 out.writeByte(UNFINISHED).writeString(unfinished.resource().value());
             case Query.Sessions _ -> out.writeByte(SESSIONS);
@@ -54,13 +50,26 @@ public final class QueryCodec {
             case Query.JoinKeys _ -> out.writeByte(JOIN_KEYS);
             case Query.Agents agents -> {
                 out.writeByte(AGENTS).writeVar(agents.session().index());
-                AnswerCodec.writeList(out, agents.resources(), (to, resource) -> to.writeString(resource.value()));
+                out.writeList(agents.resources(), (to, resource) -> to.writeString(resource.value()));
             }
             case Query.Standing standing ->
                 out.writeByte(STANDING).writeString(standing.resource().value());
             case DeciderQuery deciders -> DeciderCodec.write(out, deciders);
             case RestoreQuery restore -> RestoreCodec.write(out, restore);
-            case LockQuery locks -> encodeLocks(out, locks);
+            case LockQuery.Locks page ->
+                out.writeByte(LOCKS)
+                        .writeString(page.prefix())
+                        .writeString(page.after())
+                        .writeVar(page.limit());
+            case LockQuery.Awaited page ->
+                out.writeByte(AWAITED)
+                        .writeString(page.prefix())
+                        .writeString(page.after())
+                        .writeVar(page.limit());
+            case LockQuery.Claims claims ->
+                out.writeByte(CLAIMS)
+                        .writeVar(claims.session().index())
+                        .writeList(claims.claims(), ByteWriter::writeVar);
             case RegistryQuery registry -> RegistryCodec.write(out, registry);
             case Query.Incidents page ->
                 out.writeByte(INCIDENTS)
@@ -92,23 +101,6 @@ public final class QueryCodec {
         return out.toByteArray();
     }
 
-    private static void encodeLocks(ByteWriter out, LockQuery query) {
-        if (query instanceof LockQuery.Locks page) {
-            out.writeByte(LOCKS)
-                    .writeString(page.prefix())
-                    .writeString(page.after())
-                    .writeVar(page.limit());
-        } else if (query instanceof LockQuery.Awaited page) {
-            out.writeByte(AWAITED)
-                    .writeString(page.prefix())
-                    .writeString(page.after())
-                    .writeVar(page.limit());
-        } else if (query instanceof LockQuery.Claims claims) {
-            LockCodec.writeNumbers(
-                    out.writeByte(CLAIMS).writeVar(claims.session().index()), claims.claims());
-        }
-    }
-
     private static void encodeSearch(ByteWriter out, Query.Search search) {
         Outcome outcome = search.outcome();
         out.writeByte(SEARCH).writeVar(search.after()).writeVar(search.limit()).writeBoolean(outcome != null);
@@ -120,47 +112,37 @@ public final class QueryCodec {
 
     /** @throws MalformedBytesException if these bytes are no query of this version */
     public static Query decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        int tag = in.readByte();
-        Query query;
-        try {
-            query = switch (tag) {
-                case OUTCOMES -> new Query.Outcomes(readGtrids(in));
-                case UNFINISHED -> new Query.Unfinished(new ResourceName(in.readString()));
-                case SESSIONS -> new Query.Sessions();
-                case STATUS -> new Query.Status();
-                case GROUP -> new Query.Group();
-                case JOIN_KEYS -> new Query.JoinKeys();
-                case AGENTS ->
-                    new Query.Agents(
-                            new SessionId(in.readVar()),
-                            AnswerCodec.readList(in, from -> new ResourceName(from.readString())));
-                case STANDING -> new Query.Standing(new ResourceName(in.readString()));
-                case RegistryCodec.ASK_SERVICES, RegistryCodec.ASK_INSTANCES, RegistryCodec.ASK_INSTANCES_AGAIN ->
-                    RegistryCodec.readQuery(tag, in);
-                case DeciderCodec.TO_SETTLE,
-                        DeciderCodec.DECIDERS_OF,
-                        DeciderCodec.REPORTS_OWED,
-                        DeciderCodec.REPORTS_AWAITED,
-                        DeciderCodec.SERVERS,
-                        DeciderCodec.ALIASES,
-                        DeciderCodec.COUNTERS,
-                        DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
-                case RestoreCodec.UNFINISHED_WHILE_HELD,
-                        RestoreCodec.MAY_COMMIT,
-                        RestoreCodec.ON_LOSS,
-                        RestoreCodec.MARKER -> RestoreCodec.read(tag, in);
-                default -> decodeOperators(tag, in);
-            };
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a query has an invalid value: " + badValue.getMessage());
-        }
-        in.requireEnd("a query");
-        return query;
+        return ByteReader.decode(bytes, "a query", QueryCodec::readTagged);
     }
 
-    private static Query decodeOperators(int tag, ByteReader in) {
+    private static Query readTagged(ByteReader in) {
+        int tag = in.readByte();
         return switch (tag) {
+            case OUTCOMES -> new Query.Outcomes(readGtrids(in));
+            case UNFINISHED -> new Query.Unfinished(new ResourceName(in.readString()));
+            case SESSIONS -> new Query.Sessions();
+            case STATUS -> new Query.Status();
+            case GROUP -> new Query.Group();
+            case JOIN_KEYS -> new Query.JoinKeys();
+            case AGENTS ->
+                new Query.Agents(
+                        new SessionId(in.readVar()),
+                        AnswerCodec.readList(in, from -> new ResourceName(from.readString())));
+            case STANDING -> new Query.Standing(new ResourceName(in.readString()));
+            case RegistryCodec.ASK_SERVICES, RegistryCodec.ASK_INSTANCES, RegistryCodec.ASK_INSTANCES_AGAIN ->
+                RegistryCodec.readQuery(tag, in);
+            case DeciderCodec.TO_SETTLE,
+                    DeciderCodec.DECIDERS_OF,
+                    DeciderCodec.REPORTS_OWED,
+                    DeciderCodec.REPORTS_AWAITED,
+                    DeciderCodec.SERVERS,
+                    DeciderCodec.ALIASES,
+                    DeciderCodec.COUNTERS,
+                    DeciderCodec.LOG_POSITION -> DeciderCodec.readQuery(tag, in);
+            case RestoreCodec.UNFINISHED_WHILE_HELD,
+                    RestoreCodec.MAY_COMMIT,
+                    RestoreCodec.ON_LOSS,
+                    RestoreCodec.MARKER -> RestoreCodec.read(tag, in);
             case INCIDENTS -> new Query.Incidents(in.readVar(), readLimit(in), in.readBoolean());
             case INCIDENT -> new Query.Incident(in.readVar());
             case TRANSACTIONS -> new Query.Transactions(in.readVar(), readLimit(in));
@@ -178,7 +160,8 @@ public final class QueryCodec {
             case AUDIT -> new Query.Audit(in.readVar(), readLimit(in), in.readString(), in.readString(), in.readLong());
             case LOCKS -> new LockQuery.Locks(in.readString(), in.readString(), readLimit(in));
             case AWAITED -> new LockQuery.Awaited(in.readString(), in.readString(), readLimit(in));
-            case CLAIMS -> new LockQuery.Claims(new SessionId(in.readVar()), LockCodec.readNumbers(in, GTRIDS_MAX));
+            case CLAIMS ->
+                new LockQuery.Claims(new SessionId(in.readVar()), in.readList(GTRIDS_MAX, ByteReader::readVar));
             default ->
                 throw new MalformedBytesException(
                         "this Nemcon version does not know queries of type " + tag + "; upgrade this node");
@@ -202,18 +185,10 @@ public final class QueryCodec {
     }
 
     public static void writeGtrids(ByteWriter out, List<Gtrid> gtrids) {
-        out.writeVar(gtrids.size());
-        for (Gtrid gtrid : gtrids) {
-            gtrid.writeTo(out);
-        }
+        out.writeList(gtrids, (to, gtrid) -> gtrid.writeTo(to));
     }
 
     public static List<Gtrid> readGtrids(ByteReader in) {
-        int count = in.readCount(GTRIDS_MAX);
-        List<Gtrid> gtrids = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            gtrids.add(Gtrid.readFrom(in));
-        }
-        return gtrids;
+        return in.readList(GTRIDS_MAX, Gtrid::readFrom);
     }
 }

@@ -67,11 +67,11 @@ public final class RegistryCodec {
 
     static ByteWriter writeForeign(ByteWriter out, Command.UpdateForeign command) {
         Enums.write(out, command.source());
-        AnswerCodec.writeList(out, command.put(), RegistryCodec::writeInstance);
-        AnswerCodec.writeList(out, command.removed(), RegistryCodec::writeKey);
+        out.writeList(command.put(), RegistryCodec::writeInstance);
+        out.writeList(command.removed(), RegistryCodec::writeKey);
         if (command.source().hasDocuments()) {
-            AnswerCodec.writeList(out, command.documents(), ByteWriter::writeString);
-            AnswerCodec.writeList(out, command.expired(), RegistryCodec::writeKey);
+            out.writeList(command.documents(), ByteWriter::writeString);
+            out.writeList(command.expired(), RegistryCodec::writeKey);
         }
         return out;
     }
@@ -91,7 +91,7 @@ public final class RegistryCodec {
     public static void writeInstance(ByteWriter out, Instance instance) {
         writeKey(out, instance.key()).writeString(instance.address()).writeVar(instance.weight());
         out.writeString(instance.zone());
-        AnswerCodec.writeList(out, instance.tags(), ByteWriter::writeString);
+        out.writeList(instance.tags(), ByteWriter::writeString);
         out.writeVar(instance.metadata().size());
         instance.metadata().forEach((key, value) -> out.writeString(key).writeString(value));
         Enums.write(out, instance.health());
@@ -105,15 +105,11 @@ public final class RegistryCodec {
                 in.readString(),
                 in.readCount(Instance.WEIGHT_MAX),
                 in.readString(),
-                readTags(in),
+                AnswerCodec.readList(in, ByteReader::readString),
                 readMetadata(in),
                 Enums.read(in, Health.values()),
                 Enums.read(in, Life.values()),
                 in.readCount(Instance.TTL_MS_MAX));
-    }
-
-    private static List<String> readTags(ByteReader in) {
-        return AnswerCodec.readList(in, ByteReader::readString);
     }
 
     private static Map<String, String> readMetadata(ByteReader in) {
@@ -173,11 +169,11 @@ public final class RegistryCodec {
 
     static void write(ByteWriter out, RegistryAnswer answer) {
         if (answer instanceof RegistryAnswer.Services services) {
-            AnswerCodec.writeList(out.writeByte(SERVICES), services.services(), RegistryCodec::writeService);
+            out.writeByte(SERVICES).writeList(services.services(), RegistryCodec::writeService);
             out.writeBoolean(services.more());
         } else if (answer instanceof RegistryAnswer.Instances instances) {
             out.writeByte(INSTANCES).writeInt(instances.incarnation()).writeVar(instances.index());
-            AnswerCodec.writeList(out, instances.instances(), RegistryCodec::writeRegistered);
+            out.writeList(instances.instances(), RegistryCodec::writeRegistered);
             out.writeBoolean(instances.more());
         } else if (answer instanceof RegistryAnswer.SameInstances) {
             out.writeByte(SAME_INSTANCES);

@@ -2,12 +2,9 @@ package io.nemcon.core.protocol;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
-import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Query.RestoreQuery;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Encodes {@link RestoreQuery} for the wire. */
 final class RestoreCodec {
@@ -31,28 +28,19 @@ final class RestoreCodec {
             question.gtrid().writeTo(out);
             out.writeInt(question.branchNumber());
         } else if (query instanceof RestoreQuery.MayCommit question) {
-            AnswerCodec.writeList(out, question.branches(), (to, branch) -> {
-                branch.gtrid().writeTo(to);
-                to.writeLong(branch.resourceHash()).writeInt(branch.number());
-            });
+            out.writeList(question.branches(), CommandCodec::writeBranchId);
         }
     }
 
     static RestoreQuery read(int tag, ByteReader in) {
         ResourceName resource = new ResourceName(in.readString());
-        if (tag == UNFINISHED_WHILE_HELD) {
-            return new RestoreQuery.UnfinishedWhileHeld(resource);
-        }
-        if (tag == ON_LOSS) {
-            return new RestoreQuery.OnLoss(resource);
-        }
-        if (tag == MARKER) {
-            return new RestoreQuery.Marker(resource, Gtrid.readFrom(in), in.readInt());
-        }
-        List<BranchId> branches = new ArrayList<>();
-        for (int left = in.readCount(RestoreQuery.BRANCHES_MAX); left > 0; left--) {
-            branches.add(new BranchId(Gtrid.readFrom(in), in.readLong(), in.readInt()));
-        }
-        return new RestoreQuery.MayCommit(resource, branches);
+        return switch (tag) {
+            case UNFINISHED_WHILE_HELD -> new RestoreQuery.UnfinishedWhileHeld(resource);
+            case ON_LOSS -> new RestoreQuery.OnLoss(resource);
+            case MARKER -> new RestoreQuery.Marker(resource, Gtrid.readFrom(in), in.readInt());
+            default ->
+                new RestoreQuery.MayCommit(
+                        resource, in.readList(RestoreQuery.BRANCHES_MAX, CommandCodec::readBranchId));
+        };
     }
 }

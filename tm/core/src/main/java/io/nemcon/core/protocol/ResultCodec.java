@@ -5,7 +5,6 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes results, on the wire and in snapshots. Tags are never reused. */
@@ -60,10 +59,7 @@ public final class ResultCodec {
                 out.writeByte(OTHER_DATABASE).writeString(other.known()).writeString(other.by());
             case Result.Suspended suspended ->
                 out.writeByte(SUSPENDED).writeString(suspended.resource().value());
-            case Result.Outcomes outcomes -> {
-                out.writeByte(OUTCOMES).writeVar(outcomes.outcomes().size());
-                outcomes.outcomes().forEach(outcome -> Enums.write(out, outcome));
-            }
+            case Result.Outcomes outcomes -> out.writeByte(OUTCOMES).writeList(outcomes.outcomes(), Enums::write);
             case Result.LockGranted granted -> out.writeByte(LOCK_GRANTED).writeVar(granted.token());
             case Result.LockQueued _ -> out.writeByte(LOCK_QUEUED);
             case Result.LockTaken _ -> out.writeByte(LOCK_TAKEN);
@@ -74,24 +70,11 @@ public final class ResultCodec {
 
     /** @throws MalformedBytesException if these bytes are no result of this version */
     public static Result decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        Result result;
-        try {
-            result = readTagged(in);
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a result has an invalid value: " + badValue.getMessage());
-        }
-        in.requireEnd("a result");
-        return result;
+        return ByteReader.decode(bytes, "a result", ResultCodec::readTagged);
     }
 
     private static List<Outcome> readOutcomes(ByteReader in) {
-        int count = in.readCount(DeciderCommand.Settle.GTRIDS_MAX);
-        List<Outcome> outcomes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            outcomes.add(Enums.read(in, Outcome.values()));
-        }
-        return outcomes;
+        return in.readList(DeciderCommand.Settle.GTRIDS_MAX, from -> Enums.read(from, Outcome.values()));
     }
 
     private static Result readTagged(ByteReader in) {

@@ -6,7 +6,6 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.text.Plurals;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A session's request to the ledger. */
@@ -106,13 +105,7 @@ public sealed interface SessionCommand
 
         /** Reads what {@link #writeTo} has written. */
         public static DescribeService readFrom(ByteReader in) {
-            long number = in.readVar();
-            boolean servesCalls = in.readBoolean();
-            List<Integer> hashes = new ArrayList<>();
-            for (int left = in.readCount(HASHES_MAX); left > 0; left--) {
-                hashes.add(in.readInt());
-            }
-            return new DescribeService(number, servesCalls, hashes);
+            return new DescribeService(in.readVar(), in.readBoolean(), in.readList(HASHES_MAX, ByteReader::readInt));
         }
 
         public ByteWriter writeTo(ByteWriter out) {

@@ -258,7 +258,7 @@ class ApplicationLimitsTest {
                                 "billing",
                                 ledger,
                                 LedgerProtocol.COMMIT_JOINED,
-                                LedgerProtocol.encodeCommitJoined(asTheShop, 1_000))
+                                LedgerProtocol.encodeCommitJoined(asTheShop, 1_000, 0))
                         .join())
                 .asString(StandardCharsets.ISO_8859_1)
                 .contains(DENIED);

@@ -2,11 +2,9 @@ package io.nemcon.node.internal;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
-import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.CommandCodec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -53,20 +51,12 @@ public final class PhaseTwo {
         public byte[] toBytes() {
             ByteWriter out = new ByteWriter();
             gtrid.writeTo(out);
-            out.writeVar(acknowledging.size());
-            acknowledging.forEach(session -> out.writeVar(session.index()));
+            CommandCodec.writeSessions(out, acknowledging);
             return out.toByteArray();
         }
 
         public static Wait fromBytes(byte[] bytes) {
-            return read(bytes, in -> {
-                Gtrid gtrid = Gtrid.readFrom(in);
-                List<SessionId> sessions = new ArrayList<>();
-                for (int left = in.readCount(CommandCodec.JOINS_MAX); left > 0; left--) {
-                    sessions.add(new SessionId(in.readVar()));
-                }
-                return new Wait(gtrid, sessions);
-            });
+            return read(bytes, in -> new Wait(Gtrid.readFrom(in), CommandCodec.readSessions(in)));
         }
     }
 
@@ -96,14 +86,6 @@ public final class PhaseTwo {
     }
 
     private static <T> T read(byte[] bytes, Function<ByteReader, T> reader) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            T message = reader.apply(in);
-            in.requireEnd("a message about phase two");
-            return message;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(
-                    "a message about phase two has an invalid value: " + badValue.getMessage());
-        }
+        return ByteReader.decode(bytes, "a message about phase two", reader);
     }
 }

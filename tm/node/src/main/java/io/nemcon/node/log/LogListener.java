@@ -18,21 +18,11 @@ public interface LogListener {
      */
     void onStateChange(LogState state);
 
-    /** The whole state after the last applied entry, as bytes. */
-    byte[] takeSnapshot();
+    /** Returns the whole state after the last applied entry. Any thread may read it. */
+    ByteChunks takeSnapshot();
 
-    /** Replaces the whole state; the next {@link #onCommitted} is {@code index + 1}. */
-    void restoreSnapshot(long index, long term, byte[] snapshot);
-
-    /** Like {@link #takeSnapshot}, for a log that does not need a large state in one array. Any thread may read it. */
-    default ByteChunks captureSnapshot() {
-        return ByteChunks.of(takeSnapshot());
-    }
-
-    /** Like {@link #restoreSnapshot}, for a state that is not in one array. The listener may keep the chunks. */
-    default void loadSnapshot(long index, long term, ByteChunks snapshot) {
-        restoreSnapshot(index, term, snapshot.toByteArray());
-    }
+    /** Replaces the whole state; the next {@link #onCommitted} is {@code index + 1}. The listener may keep the chunks. */
+    void restoreSnapshot(long index, long term, ByteChunks snapshot);
 
     /** The log has failed for good (a force to disk, corruption): nothing further is acknowledged. */
     void onFailure(Throwable cause);

@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.ResourceName;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +82,7 @@ public record AgentReport(
             out.writeVar(undo.undecided).writeVar(undo.oldestUndecidedMs).writeVar(undo.unclean);
         }
         out.writeLong(redoBehindMs).writeVar(committed).writeVar(rolledBack);
-        out.writeVar(faults.size());
-        faults.forEach(out::writeString);
-        return out.toByteArray();
+        return out.writeList(faults, ByteWriter::writeString).toByteArray();
     }
 
     /** Decodes a report. Fields that a later version adds at the end are ignored. */
@@ -106,20 +103,12 @@ public record AgentReport(
                     in.readLong(),
                     in.readVar(),
                     in.readVar(),
-                    readFaults(in));
+                    in.readList(FAULTS_MAX, ByteReader::readString));
         } catch (IllegalArgumentException badValue) {
             throw new MalformedBytesException(
                     "the status report that a recovery agent sent for monitoring has an invalid value: "
                             + badValue.getMessage());
         }
-    }
-
-    private static List<String> readFaults(ByteReader in) {
-        List<String> faults = new ArrayList<>();
-        for (int left = in.readCount(FAULTS_MAX); left > 0; left--) {
-            faults.add(in.readString());
-        }
-        return faults;
     }
 
     /** Encodes several reports. */
@@ -130,12 +119,7 @@ public record AgentReport(
     }
 
     public static List<AgentReport> decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<AgentReport> reports = new ArrayList<>();
-        for (int left = in.readCount(in.remaining()); left > 0; left--) {
-            reports.add(fromBytes(in.readBytes()));
-        }
-        in.requireEnd("a list of reports");
-        return reports;
+        return ByteReader.decode(
+                bytes, "a list of reports", in -> in.readList(in.remaining(), from -> fromBytes(from.readBytes())));
     }
 }

@@ -2,7 +2,6 @@ package io.nemcon.node.recent;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,19 +16,13 @@ public record CertificateWarning(boolean valid, String message) {
     private static final int WARNINGS_MAX = 100;
 
     public static void write(ByteWriter out, List<CertificateWarning> warnings) {
-        out.writeVar(warnings.size());
-        for (CertificateWarning warning : warnings) {
-            out.writeBoolean(warning.valid);
-            out.writeString(warning.message);
-        }
+        out.writeList(warnings, (to, warning) -> to.writeBoolean(warning.valid).writeString(warning.message));
     }
 
     /** Returns none at the end of the bytes, where the status of an earlier release ends. */
     public static List<CertificateWarning> read(ByteReader in) {
-        List<CertificateWarning> warnings = new ArrayList<>();
-        for (int left = in.remaining() == 0 ? 0 : in.readCount(WARNINGS_MAX); left > 0; left--) {
-            warnings.add(new CertificateWarning(in.readBoolean(), in.readString()));
-        }
-        return warnings;
+        return in.remaining() == 0
+                ? List.of()
+                : in.readList(WARNINGS_MAX, from -> new CertificateWarning(from.readBoolean(), from.readString()));
     }
 }

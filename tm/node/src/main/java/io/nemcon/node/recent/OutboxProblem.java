@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.ResourceName;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -64,12 +63,9 @@ public record OutboxProblem(ResourceName resource, String process, boolean activ
     }
 
     public static List<OutboxProblem> decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<OutboxProblem> problems = new ArrayList<>();
-        for (int left = in.readCount(in.remaining()); left > 0; left--) {
-            problems.add(fromBytes(in.readBytes()));
-        }
-        in.requireEnd("a list of problems of outboxes");
-        return problems;
+        return ByteReader.decode(
+                bytes,
+                "a list of problems of outboxes",
+                in -> in.readList(in.remaining(), from -> fromBytes(from.readBytes())));
     }
 }

@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.text.Durations;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -74,10 +73,9 @@ public record ReportHistory(long keptMs, List<Point> points) {
     public static ReportHistory fromBytes(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         long keptMs = in.readVar();
-        List<Point> points = new ArrayList<>();
-        for (int left = in.readCount(POINTS_MAX); left > 0; left--) {
-            points.add(new Point(in.readVar(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
-        }
+        List<Point> points = in.readList(
+                POINTS_MAX,
+                from -> new Point(from.readVar(), from.readLong(), from.readLong(), from.readLong(), from.readLong()));
         if (keptMs < 0) {
             throw new MalformedBytesException(
                     "a report history has the negative retention time " + Durations.exact(keptMs));

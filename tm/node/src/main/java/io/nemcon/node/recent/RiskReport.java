@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.ForeignText;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -71,10 +70,8 @@ public record RiskReport(List<Entry> entries, int omitted) {
                     "a report of risks has at most " + BYTES_MAX + " bytes, but this one has " + bytes.length);
         }
         ByteReader in = new ByteReader(bytes);
-        List<Entry> entries = new ArrayList<>();
-        for (int left = in.readCount(ENTRIES_MAX); left > 0; left--) {
-            entries.add(new Entry(in.readString(), in.readString(), in.readString()));
-        }
+        List<Entry> entries =
+                in.readList(ENTRIES_MAX, from -> new Entry(from.readString(), from.readString(), from.readString()));
         return new RiskReport(entries, in.readCount(Integer.MAX_VALUE));
     }
 }

@@ -5,7 +5,6 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Query;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +77,10 @@ public record SessionClient(
 
     public static List<SessionClient> decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        List<SessionClient> clients = new ArrayList<>();
-        for (int left = in.readCount(Query.PAGE_ROWS_MAX); left > 0; left--) {
-            clients.add(
-                    new SessionClient(new SessionId(in.readVar()), in.readString(), in.readString(), in.readString()));
-        }
+        List<SessionClient> clients = in.readList(
+                Query.PAGE_ROWS_MAX,
+                from -> new SessionClient(
+                        new SessionId(from.readVar()), from.readString(), from.readString(), from.readString()));
         clients.replaceAll(one -> new SessionClient(one.session, one.host, one.credential, one.version, readRisks(in)));
         return clients;
     }

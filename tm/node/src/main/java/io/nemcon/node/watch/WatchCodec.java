@@ -6,8 +6,8 @@ import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.RegistryCodec;
 import io.nemcon.core.protocol.Topics;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Encoding of watches on the wire. A client numbers its watches; a number is never used twice on one connection. */
 public final class WatchCodec {
@@ -31,14 +31,10 @@ public final class WatchCodec {
     /** The end of a watch, see {@link WatchListener#lost}. */
     public record Lost(long watch, String why, boolean refused) {}
 
-    private interface Reading<T> {
-        T read(ByteReader in);
-    }
-
-    private static <T> T read(byte[] bytes, String what, Reading<T> reading) {
+    private static <T> T read(byte[] bytes, String what, Function<ByteReader, T> reading) {
         ByteReader in = new ByteReader(bytes);
         try {
-            T value = reading.read(in);
+            T value = reading.apply(in);
             in.requireEnd(what);
             return value;
         } catch (IllegalArgumentException badValue) {
@@ -73,8 +69,7 @@ public final class WatchCodec {
                 .writeVar(told.watch)
                 .writeVar(told.part);
         out.writeByte((event.fresh() ? FRESH : 0) | (event.complete() ? COMPLETE : 0));
-        writePoint(out, event.point()).writeVar(event.changes().size());
-        event.changes().forEach(change -> RegistryCodec.writeChange(out, change));
+        writePoint(out, event.point()).writeList(event.changes(), RegistryCodec::writeChange);
         return out.toByteArray();
     }
 
@@ -87,10 +82,7 @@ public final class WatchCodec {
                 throw new MalformedBytesException("a watch notification has the unknown flags " + flags);
             }
             WatchPoint point = readPoint(in);
-            List<Change> changes = new ArrayList<>();
-            for (int left = in.readCount(Watcher.PART_CHANGES_MAX); left > 0; left--) {
-                changes.add(RegistryCodec.readChange(in));
-            }
+            List<Change> changes = in.readList(Watcher.PART_CHANGES_MAX, RegistryCodec::readChange);
             return new Told(watch, part, new WatchNews((flags & FRESH) != 0, (flags & COMPLETE) != 0, point, changes));
         });
     }

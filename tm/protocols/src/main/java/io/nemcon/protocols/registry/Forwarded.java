@@ -5,7 +5,6 @@ import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Command.UpdateForeign.Source;
 import io.nemcon.protocols.http.Request;
 import io.nemcon.protocols.http.Response;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -32,10 +31,8 @@ record Forwarded(Source source, boolean heartbeats, List<Request> requests) {
         static Answers fromBytes(byte[] bytes) {
             ByteReader in = new ByteReader(bytes);
             long index = in.readVar();
-            List<Response> responses = new ArrayList<>();
-            for (int left = in.readCount(REQUESTS_MAX); left > 0; left--) {
-                responses.add(Response.text((int) in.readVar(), in.readString()));
-            }
+            List<Response> responses =
+                    in.readList(REQUESTS_MAX, from -> Response.text((int) from.readVar(), from.readString()));
             return new Answers(index, responses);
         }
     }
@@ -58,10 +55,9 @@ record Forwarded(Source source, boolean heartbeats, List<Request> requests) {
         ByteReader in = new ByteReader(bytes);
         Source source = Source.valueOf(in.readString());
         boolean heartbeats = in.readBoolean();
-        List<Request> requests = new ArrayList<>();
-        for (int left = in.readCount(REQUESTS_MAX); left > 0; left--) {
-            requests.add(new Request(in.readString(), in.readString(), in.readString(), in.readString()));
-        }
+        List<Request> requests = in.readList(
+                REQUESTS_MAX,
+                from -> new Request(from.readString(), from.readString(), from.readString(), from.readString()));
         if (in.remaining() > 0) {
             requests.replaceAll(request -> request.withCredential(in.readString()));
         }

@@ -1,5 +1,6 @@
 package io.nemcon.server.forward;
 
+import io.nemcon.wire.ForwardingCall;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireService;
@@ -76,17 +77,7 @@ final class ForwardedClients {
         List.copyOf(clients.keySet()).forEach(client -> end(new ForwardedRequest.End(client, false)));
     }
 
-    private record ClientCall(WireCall call, WirePeer peer, int method, byte[] payload) implements WireCall {
-
-        @Override
-        public long deadlineNanosLeft() {
-            return call.deadlineNanosLeft();
-        }
-
-        @Override
-        public void reply(byte[] answer) {
-            call.reply(answer);
-        }
+    private record ClientCall(WireCall call, WirePeer peer, int method, byte[] payload) implements ForwardingCall {
 
         /** To the client, UNKNOWN_METHOD means that the node in between cannot forward at all. */
         @Override

@@ -4,7 +4,6 @@ import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.server.raft.RaftMembers.Member;
 import io.nemcon.wire.WireEndpoint;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,10 +34,9 @@ public record MemberList(boolean changed, WireEndpoint leader, List<Member> memb
         ByteReader in = new ByteReader(bytes);
         boolean changed = in.readBoolean();
         WireEndpoint leader = WireEndpoint.parse(in.readString());
-        List<Member> members = new ArrayList<>();
-        for (int left = in.readCount(MEMBERS_MAX); left > 0; left--) {
-            members.add(new Member(WireEndpoint.parse(in.readString()), in.readBoolean(), in.readBoolean()));
-        }
+        List<Member> members = in.readList(
+                MEMBERS_MAX,
+                from -> new Member(WireEndpoint.parse(from.readString()), from.readBoolean(), from.readBoolean()));
         in.requireEnd("a list of members");
         return new MemberList(changed, leader, members);
     }

@@ -3,17 +3,15 @@ package io.nemcon.server.metrics;
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.host.Host;
+import io.nemcon.node.log.ForwardingLog;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
 import io.nemcon.node.log.ReplicatedLog;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Measures what the ledger does with its log. */
-record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements ReplicatedLog {
+record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements ForwardingLog {
 
     @Override
     public void start(LogListener listener) throws LogException {
@@ -46,41 +44,6 @@ record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements
         });
     }
 
-    @Override
-    public <T> T awaited(Supplier<T> proposing) {
-        return log.awaited(proposing);
-    }
-
-    @Override
-    public void readIndex(ReadCallback callback) {
-        log.readIndex(callback);
-    }
-
-    @Override
-    public boolean execute(Runnable action) {
-        return log.execute(action);
-    }
-
-    @Override
-    public LogState state() {
-        return log.state();
-    }
-
-    @Override
-    public @Nullable Map<String, Integer> versionsOfOthers() {
-        return log.versionsOfOthers();
-    }
-
-    @Override
-    public void snapshot() {
-        log.snapshot();
-    }
-
-    @Override
-    public void close() {
-        log.close();
-    }
-
     private final class MeasuredListener implements LogListener {
 
         private final LogListener listener;
@@ -107,25 +70,15 @@ record MeasuredLog(Host host, ReplicatedLog log, NodeMetrics metrics) implements
         }
 
         @Override
-        public byte[] takeSnapshot() {
-            return captureSnapshot().toByteArray();
-        }
-
-        @Override
-        public ByteChunks captureSnapshot() {
+        public ByteChunks takeSnapshot() {
             long beganNs = host.nanoTime();
-            ByteChunks snapshot = listener.captureSnapshot();
+            ByteChunks snapshot = listener.takeSnapshot();
             metrics.snapshotTaken((int) Math.min(Integer.MAX_VALUE, snapshot.length()), host.nanoTime() - beganNs);
             return snapshot;
         }
 
         @Override
-        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
-            listener.loadSnapshot(index, term, snapshot);
-        }
-
-        @Override
-        public void restoreSnapshot(long index, long term, byte[] snapshot) {
+        public void restoreSnapshot(long index, long term, ByteChunks snapshot) {
             listener.restoreSnapshot(index, term, snapshot);
         }
 

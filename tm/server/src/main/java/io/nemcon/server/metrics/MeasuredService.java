@@ -1,6 +1,7 @@
 package io.nemcon.server.metrics;
 
 import io.nemcon.node.host.Host;
+import io.nemcon.wire.ForwardingCall;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireService;
@@ -43,7 +44,7 @@ final class MeasuredService implements WireService {
         service.peerClosed(peer);
     }
 
-    private final class MeasuredCall implements WireCall {
+    private final class MeasuredCall implements ForwardingCall {
 
         private final WireCall call;
         private final long beganNs;
@@ -51,6 +52,11 @@ final class MeasuredService implements WireService {
         MeasuredCall(WireCall call, long beganNs) {
             this.call = call;
             this.beganNs = beganNs;
+        }
+
+        @Override
+        public WireCall call() {
+            return call;
         }
 
         private void answered(String result) {
@@ -67,26 +73,6 @@ final class MeasuredService implements WireService {
         public void fail(WireStatus status, String why, String leaderHint) {
             answered(status.name().toLowerCase(Locale.ROOT));
             call.fail(status, why, leaderHint);
-        }
-
-        @Override
-        public WirePeer peer() {
-            return call.peer();
-        }
-
-        @Override
-        public int method() {
-            return call.method();
-        }
-
-        @Override
-        public byte[] payload() {
-            return call.payload();
-        }
-
-        @Override
-        public long deadlineNanosLeft() {
-            return call.deadlineNanosLeft();
         }
     }
 }

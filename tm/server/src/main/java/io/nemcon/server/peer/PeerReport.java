@@ -3,7 +3,6 @@ package io.nemcon.server.peer;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Enums;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -80,14 +79,9 @@ public record PeerReport(
         long group = in.readLong();
         Founding founding = Enums.read(in, Founding.values());
         boolean manual = in.readBoolean();
-        List<PeerFault> faults = new ArrayList<>();
-        for (int left = in.readCount(ROWS_MAX); left > 0; left--) {
-            faults.add(new PeerFault(in.readString(), Enums.read(in, Kind.values()), in.readVar()));
-        }
-        List<String> clients = new ArrayList<>();
-        for (int left = in.readCount(ROWS_MAX); left > 0; left--) {
-            clients.add(in.readString());
-        }
+        List<PeerFault> faults = in.readList(
+                ROWS_MAX, from -> new PeerFault(from.readString(), Enums.read(from, Kind.values()), from.readVar()));
+        List<String> clients = in.readList(ROWS_MAX, ByteReader::readString);
         return new PeerReport(
                 group,
                 founding,

@@ -55,7 +55,7 @@ final class Engine {
     private final PeerId self;
     private final FixedThreadsExecutorGroup senders;
     private final Node node;
-    private final Thread stopping = new DaemonThreads("nemcon-raft-stop").newThread(this::stopAndWait);
+    private final Thread stopping = DaemonThreads.named("nemcon-raft-stop").newThread(this::stopAndWait);
 
     Engine(RaftLogConfig config, DataFolder folder) {
         this.config = config;

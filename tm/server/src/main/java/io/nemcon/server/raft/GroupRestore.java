@@ -10,6 +10,7 @@ import io.nemcon.core.ledger.Ledger;
 import io.nemcon.node.files.OwnerOnly;
 import io.nemcon.node.log.LogException;
 import io.nemcon.server.backup.BackupFile;
+import io.nemcon.server.raft.disk.Folders;
 import io.nemcon.server.raft.disk.SnapshotFolder;
 import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.server.tree.GroupState;
@@ -17,11 +18,9 @@ import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Restores a group from a backup: creates the data folder of one of its nodes. Every founding node of the restored
@@ -75,7 +74,7 @@ public final class GroupRestore {
                 Ledger.Counts counts = ledger.counts();
                 return new Restored(ledger.incarnation(), counts.unfinished(), counts.incidentsOpen());
             } finally {
-                delete(making);
+                Folders.delete(making);
             }
         } catch (IOException failed) {
             throw new LogException("data folder " + folder + " can't be created (" + failed + ")", failed);
@@ -122,8 +121,8 @@ public final class GroupRestore {
             return;
         }
         if (Files.exists(folder.resolve(MAKING)) && !Files.exists(folder.resolve(IDENTITY))) {
-            delete(folder.resolve("snapshots")); // left by a restoration that was cut short
-            delete(folder.resolve(MAKING));
+            Folders.delete(folder.resolve("snapshots")); // left by a restoration that was cut short
+            Folders.delete(folder.resolve(MAKING));
         }
         if (!DataFolder.isFree(folder)) {
             throw new LogException("data folder " + folder
@@ -190,18 +189,5 @@ public final class GroupRestore {
         return members.stream()
                 .map(member -> PeerAddresses.raft(member).toString())
                 .toList();
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(folder)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path one : deepestFirst) {
-            Files.delete(one);
-        }
     }
 }

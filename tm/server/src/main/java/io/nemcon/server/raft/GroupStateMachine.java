@@ -153,7 +153,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     private CompletableFuture<ByteChunks> takeSnapshot() {
         CompletableFuture<ByteChunks> state = listener instanceof DeferredSnapshots deferred
                 ? deferred.beginSnapshot()
-                : CompletableFuture.completedFuture(listener.captureSnapshot());
+                : CompletableFuture.completedFuture(listener.takeSnapshot());
         pace.restart();
         state.thenAccept(bytes -> pace.stateBytes(bytes.length()));
         return state;

@@ -24,7 +24,7 @@ final class PlainTimers implements Scheduler, Timer {
     private final ScheduledThreadPoolExecutor threads;
 
     PlainTimers(int threads, String name) {
-        this.threads = new ScheduledThreadPoolExecutor(threads, new DaemonThreads(name));
+        this.threads = new ScheduledThreadPoolExecutor(threads, DaemonThreads.named(name));
         this.threads.setRemoveOnCancelPolicy(true);
     }
 

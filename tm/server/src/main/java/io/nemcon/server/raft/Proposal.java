@@ -3,6 +3,7 @@ package io.nemcon.server.raft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import io.nemcon.node.log.ReplicatedLog.ProposeCallback;
+import io.nemcon.node.log.local.InPlace;
 import java.util.concurrent.ExecutorService;
 
 /**

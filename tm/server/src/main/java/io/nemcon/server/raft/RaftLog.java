@@ -12,7 +12,6 @@ import io.nemcon.node.log.Role;
 import io.nemcon.server.peer.PeerReport;
 import io.nemcon.server.raft.disk.LogInspection;
 import io.nemcon.server.raft.disk.NodeStorages;
-import io.nemcon.server.raft.disk.TimedStorages;
 import io.nemcon.server.raft.rpc.DaemonThreads;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import java.nio.ByteBuffer;
@@ -55,6 +54,7 @@ public final class RaftLog implements ReplicatedLog {
     private final RaftLogConfig config;
     private final RaftTransport transport;
     private final JRaftServiceFactory storages;
+    private final LongConsumer forced;
     private final Duration checkInterval;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final Object lifecycle = new Object();
@@ -64,7 +64,7 @@ public final class RaftLog implements ReplicatedLog {
 
     /** Takes over the transport: it is started and closed with this log. */
     public RaftLog(Host host, RaftLogConfig config, RaftTransport transport) {
-        this(host, config, transport, null, null, Watchdog.INTERVAL);
+        this(host, config, transport, _ -> {});
     }
 
     /** Like the other one, and tells how many nanoseconds each write to the log took that was forced to disk. */
@@ -78,23 +78,14 @@ public final class RaftLog implements ReplicatedLog {
             RaftLogConfig config,
             RaftTransport transport,
             @Nullable JRaftServiceFactory storages,
-            Duration checkInterval) {
-        this(host, config, transport, storages, null, checkInterval);
-    }
-
-    private RaftLog(
-            Host host,
-            RaftLogConfig config,
-            RaftTransport transport,
-            @Nullable JRaftServiceFactory storages,
-            @Nullable LongConsumer forced,
+            LongConsumer forced,
             Duration checkInterval) {
         this.checkInterval = checkInterval;
         this.host = host;
         this.config = config;
         this.transport = transport;
-        JRaftServiceFactory used = storages == null ? new NodeStorages() : storages;
-        this.storages = forced == null ? used : new TimedStorages(used, forced);
+        this.storages = storages == null ? new NodeStorages() : storages;
+        this.forced = forced;
     }
 
     @Override
@@ -108,7 +99,7 @@ public final class RaftLog implements ReplicatedLog {
             LogInspection inspected = inspect(folder);
             RunningLog starting = new RunningLog(config, listener, folder, transport, groupId, checkInterval);
             try {
-                starting.start(host, storages, inspected);
+                starting.start(host, storages, forced, inspected);
             } catch (LogException | RuntimeException e) {
                 closed = true;
                 starting.abandon();
@@ -290,7 +281,7 @@ public final class RaftLog implements ReplicatedLog {
     public void close() {
         RunningLog present = running;
         if (present != null && present.apply.isCurrent()) {
-            new DaemonThreads("nemcon-raft-close").newThread(this::close).start();
+            DaemonThreads.named("nemcon-raft-close").newThread(this::close).start();
             return;
         }
         synchronized (lifecycle) {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import io.nemcon.core.text.Durations;
 import io.nemcon.node.log.ReplicatedLog.ReadCallback;
+import io.nemcon.node.log.local.InPlace;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -113,10 +114,11 @@ final class RunningLog {
         this.standing = new Standing(config, listener);
         this.engine = new Engine(config, folder);
         this.founder = new Founder(config, folder, engine, groupId, System::nanoTime);
-        this.background = new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-files"));
+        this.background = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("nemcon-raft-files"));
     }
 
-    void start(Host host, JRaftServiceFactory storages, LogInspection inspected) throws LogException {
+    void start(Host host, JRaftServiceFactory storages, LongConsumer forced, LogInspection inspected)
+            throws LogException {
         Roster roster = new Roster(config.self(), transport, KnownIncarnations.read(folder.peers(), config.voters()));
         apply.start();
         transport.start(
@@ -142,7 +144,7 @@ final class RunningLog {
                         this::snapshot,
                         notifier,
                         reached),
-                NodeFiles.storages(storages, reached, inspected, writes, this::onStorageFailure));
+                NodeFiles.storages(storages, reached, inspected, writes, forced, this::onStorageFailure));
         checkFounding();
     }
 
@@ -288,7 +290,7 @@ final class RunningLog {
     }
 
     private static Thread inBackground(Runnable action) {
-        Thread thread = new DaemonThreads("nemcon-raft-close").newThread(action);
+        Thread thread = DaemonThreads.named("nemcon-raft-close").newThread(action);
         thread.start();
         return thread;
     }

@@ -21,7 +21,7 @@ final class SnapshotLoad extends ApplyThread.Step {
     @Override
     void run() {
         try {
-            listener.loadSnapshot(snapshot.index(), snapshot.term(), snapshot.state());
+            listener.restoreSnapshot(snapshot.index(), snapshot.term(), snapshot.state());
             pace.snapshot(snapshot.state().length());
             restored = true;
         } finally {

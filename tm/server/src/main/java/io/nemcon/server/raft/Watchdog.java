@@ -75,7 +75,7 @@ final class Watchdog implements AutoCloseable {
     private final Consumer<Throwable> onFailure;
     private final List<Watched> watched = new ArrayList<>();
     private final ScheduledThreadPoolExecutor threads =
-            new ScheduledThreadPoolExecutor(THREADS, new DaemonThreads("nemcon-raft-watchdog"));
+            new ScheduledThreadPoolExecutor(THREADS, DaemonThreads.named("nemcon-raft-watchdog"));
     private long checkedNs;
 
     /** @param onFailure called on a thread of the watchdog, possibly more than once */

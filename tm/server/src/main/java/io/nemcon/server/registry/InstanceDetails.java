@@ -6,7 +6,6 @@ import io.nemcon.core.protocol.InstanceKey;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.RegistryCodec;
 import io.nemcon.core.protocol.RegistryQuery;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -28,9 +27,7 @@ public record InstanceDetails(
     }
 
     public static byte[] encodeKeys(List<InstanceKey> keys) {
-        ByteWriter out = new ByteWriter().writeVar(keys.size());
-        keys.forEach(key -> RegistryCodec.writeKey(out, key));
-        return out.toByteArray();
+        return new ByteWriter().writeList(keys, RegistryCodec::writeKey).toByteArray();
     }
 
     public static List<InstanceKey> decodeKeys(byte[] bytes) {
@@ -57,11 +54,6 @@ public record InstanceDetails(
     }
 
     private static <T> List<T> readList(byte[] bytes, Function<ByteReader, T> element) {
-        ByteReader in = new ByteReader(bytes);
-        List<T> all = new ArrayList<>();
-        for (int left = in.readCount(RegistryQuery.Instances.ROWS_MAX); left > 0; left--) {
-            all.add(element.apply(in));
-        }
-        return all;
+        return new ByteReader(bytes).readList(RegistryQuery.Instances.ROWS_MAX, element);
     }
 }

@@ -49,10 +49,7 @@ public final class TreeCodec {
         switch (command) {
             case TreeCommand.Write write -> {
                 out.writeByte(WRITE).writeLong(write.connection()).writeLong(write.session());
-                out.writeVar(write.caller().size());
-                write.caller().forEach(identity -> write(out, identity));
-                out.writeVar(write.operations().size());
-                write.operations().forEach(operation -> write(out, operation));
+                out.writeList(write.caller(), TreeCodec::write).writeList(write.operations(), TreeCodec::write);
             }
             case TreeCommand.OpenSession open -> {
                 out.writeByte(OPEN_SESSION).writeLong(open.connection());
@@ -240,11 +237,6 @@ public final class TreeCodec {
     }
 
     private static <T> List<T> readList(ByteReader in, Function<ByteReader, T> element) {
-        int count = in.readCount(in.remaining());
-        List<T> list = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            list.add(element.apply(in));
-        }
-        return List.copyOf(list);
+        return List.copyOf(in.readList(in.remaining(), element));
     }
 }

@@ -178,7 +178,7 @@ final class DamagedRequests {
             case LedgerProtocol.HEARTBEAT -> LedgerProtocol.encodeSession(any(sessions));
             case LedgerProtocol.INQUIRE -> LedgerProtocol.encodeGtrids(List.of(gtrid(), gtrid()));
             case LedgerProtocol.COMMIT_JOINED ->
-                LedgerProtocol.encodeCommitJoined(request(decide(Decision.COMMIT)), random.nextInt(2_000));
+                LedgerProtocol.encodeCommitJoined(request(decide(Decision.COMMIT)), random.nextInt(2_000), 0);
             case LedgerProtocol.CALLS -> CallCodec.encode(callRequest());
             case LedgerProtocol.VOTE ->
                 new JoinedVote(any(sessions), gtrid(), any(List.of(Vote.values())), branches(), "why").toBytes();

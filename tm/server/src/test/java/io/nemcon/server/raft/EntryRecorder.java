@@ -1,6 +1,7 @@
 package io.nemcon.server.raft;
 
 import io.nemcon.core.check.CorruptStateError;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
@@ -48,15 +49,15 @@ final class EntryRecorder implements LogListener {
     }
 
     @Override
-    public byte[] takeSnapshot() {
+    public ByteChunks takeSnapshot() {
         List<String> snapshot = new ArrayList<>();
         alone("takeSnapshot", () -> snapshot.addAll(entries()));
-        return String.join("\n", snapshot).getBytes(StandardCharsets.UTF_8);
+        return ByteChunks.of(String.join("\n", snapshot).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
-    public void restoreSnapshot(long at, long term, byte[] snapshot) {
-        alone("restoreSnapshot", () -> restore(at, snapshot));
+    public void restoreSnapshot(long at, long term, ByteChunks snapshot) {
+        alone("restoreSnapshot", () -> restore(at, snapshot.toByteArray()));
     }
 
     private synchronized void restore(long at, byte[] snapshot) {

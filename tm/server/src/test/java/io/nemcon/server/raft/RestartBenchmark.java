@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.sun.management.OperatingSystemMXBean;
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.ledger.Ledger;
 import io.nemcon.core.ledger.LedgerSnapshot;
 import io.nemcon.core.protocol.EntryCodec;
@@ -210,12 +211,12 @@ class RestartBenchmark {
         public void onStateChange(LogState state) {}
 
         @Override
-        public byte[] takeSnapshot() {
-            return LedgerSnapshot.write(ledger);
+        public ByteChunks takeSnapshot() {
+            return ByteChunks.of(LedgerSnapshot.write(ledger));
         }
 
         @Override
-        public void restoreSnapshot(long index, long term, byte[] snapshot) {
+        public void restoreSnapshot(long index, long term, ByteChunks snapshot) {
             throw new IllegalStateException("the log is not new");
         }
 

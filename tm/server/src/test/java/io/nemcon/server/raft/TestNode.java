@@ -45,7 +45,7 @@ final class TestNode {
                 new RaftTransport(Host.real(), network.linksOf(config.self()), LedgerVersions.OURS.newest());
         network.listen(config.self(), transport.service());
         recorder = new EntryRecorder();
-        RaftLog starting = new RaftLog(Host.real(), config, transport, storages, checkInterval);
+        RaftLog starting = new RaftLog(Host.real(), config, transport, storages, _ -> {}, checkInterval);
         try {
             starting.start(recorder);
         } catch (LogException | RuntimeException refused) {

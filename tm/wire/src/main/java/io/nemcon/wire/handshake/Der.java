@@ -15,7 +15,6 @@ final class Der {
 
     static final int INTEGER = 0x02;
     static final int OCTETS = 0x04;
-    static final int OBJECT_ID = 0x06;
     static final int SEQUENCE = 0x30;
 
     private static final int LONG_LENGTH = 0x80;

@@ -3,6 +3,7 @@ package io.nemcon.wire.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nemcon.fixtures.proxy.FaultProxy;
+import io.nemcon.wire.LimitsBuilder;
 import io.nemcon.wire.WireConnection;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -30,8 +31,9 @@ public final class Wires implements AutoCloseable {
     public static final Duration LONG = Duration.ofMinutes(5);
 
     /** A silence that tests can wait for and a loaded machine does not fall into. */
-    public static final WireLimits IMPATIENT =
-            WireLimits.defaults().withHeartbeat(Duration.ofMillis(100), Duration.ofMillis(1500));
+    public static final WireLimits IMPATIENT = new LimitsBuilder(WireLimits.defaults())
+            .withHeartbeat(Duration.ofMillis(100), Duration.ofMillis(1500))
+            .build();
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 

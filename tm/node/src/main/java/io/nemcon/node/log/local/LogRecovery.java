@@ -1,5 +1,6 @@
 package io.nemcon.node.log.local;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class LogRecovery {
         List<String> names = files.list();
         Snapshot snapshot = new SnapshotStore(files, format.logId()).newest(names);
         if (snapshot.index() > 0) {
-            listener.restoreSnapshot(snapshot.index(), snapshot.term(), snapshot.state());
+            listener.restoreSnapshot(snapshot.index(), snapshot.term(), ByteChunks.of(snapshot.state()));
         }
         snapshotIndex = snapshot.index();
         List<Long> segments = FileNames.segments(names);

@@ -33,7 +33,7 @@ enum Platform {
 
         @Override
         ExecutorService transfers() {
-            return OWN_THREAD;
+            return InPlace.EXECUTOR;
         }
     },
 
@@ -67,7 +67,6 @@ enum Platform {
 
     static final Platform HERE = File.separatorChar == '\\' ? WINDOWS : POSIX;
 
-    private static final ExecutorService OWN_THREAD = new OwnThread();
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 

@@ -59,7 +59,7 @@ final class SnapshotTaker {
         if (index == writtenIndex) {
             return; // nothing new to keep
         }
-        Snapshot snapshot = new Snapshot(index, term, listener.takeSnapshot());
+        Snapshot snapshot = new Snapshot(index, term, listener.takeSnapshot().toByteArray());
         writing = true;
         writer = new LogThread("nemcon-log-snapshot", () -> write(snapshot));
         writer.start();

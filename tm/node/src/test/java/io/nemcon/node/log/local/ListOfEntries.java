@@ -2,6 +2,7 @@ package io.nemcon.node.log.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
 import io.nemcon.core.protocol.Result;
@@ -43,17 +44,17 @@ class ListOfEntries implements LogListener {
     }
 
     @Override
-    public byte[] takeSnapshot() {
+    public ByteChunks takeSnapshot() {
         snapshotsTaken++;
         ByteWriter writer = new ByteWriter();
         writer.writeVar(entries.size());
         entries.forEach(writer::writeString);
-        return writer.toByteArray();
+        return ByteChunks.of(writer.toByteArray());
     }
 
     @Override
-    public void restoreSnapshot(long index, long term, byte[] snapshot) {
-        ByteReader reader = new ByteReader(snapshot);
+    public void restoreSnapshot(long index, long term, ByteChunks snapshot) {
+        ByteReader reader = new ByteReader(snapshot.toByteArray());
         entries.clear();
         for (long left = reader.readVar(); left > 0; left--) {
             entries.add(reader.readString());

@@ -1,5 +1,6 @@
 package io.nemcon.node.log.local;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.log.ReplicatedLog.ProposeCallback;
 import io.nemcon.node.log.ReplicatedLog.ProposeFailure;
@@ -174,8 +175,8 @@ final class LogBenchmark {
         }
 
         @Override
-        public byte[] takeSnapshot() {
-            return new byte[1 << 20];
+        public ByteChunks takeSnapshot() {
+            return ByteChunks.of(new byte[1 << 20]);
         }
     }
 

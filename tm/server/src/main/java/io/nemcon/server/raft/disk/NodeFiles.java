@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The files of a node. A voter may go on only with everything that it ever acknowledged and voted: with less, it would
@@ -75,6 +76,7 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
      * Returns the storages with which JRaft is to write the files.
      *
      * @param writes shows the write to the log that is in progress
+     * @param appendTimes is told the nanoseconds that each append took until it was on the disk
      * @param onFailure called with each exception of the log, on a thread that may hold JRaft's locks
      */
     public static JRaftServiceFactory storages(
@@ -82,8 +84,9 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
             Reached reached,
             LogInspection inspected,
             Activity writes,
+            LongConsumer appendTimes,
             Consumer<Throwable> onFailure) {
-        return new Storages(plain, reached, inspected, writes, onFailure);
+        return new Storages(plain, reached, inspected, writes, appendTimes, onFailure);
     }
 
     private record Storages(
@@ -91,6 +94,7 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
             Reached reached,
             LogInspection inspected,
             Activity writes,
+            LongConsumer appendTimes,
             Consumer<Throwable> onFailure)
             implements JRaftServiceFactory {
 
@@ -102,6 +106,7 @@ public record NodeFiles(Path log, Path vote, Path snapshots, Path reached) {
                     new Replacement(Path.of(folder)),
                     inspected,
                     writes,
+                    appendTimes,
                     onFailure);
         }
 

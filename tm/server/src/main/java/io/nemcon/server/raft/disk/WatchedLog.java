@@ -7,6 +7,7 @@ import io.nemcon.node.log.RestartNeededException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,10 @@ final class WatchedLog implements LogStorage {
     private final LogInspection inspected;
 
     private final Activity writes;
+
+    /** Is told the nanoseconds of each append, on the thread that wrote. */
+    private final LongConsumer appendTimes;
+
     private final Consumer<Throwable> onFailure;
 
     WatchedLog(
@@ -34,7 +39,9 @@ final class WatchedLog implements LogStorage {
             Replacement replacement,
             LogInspection inspected,
             Activity writes,
+            LongConsumer appendTimes,
             Consumer<Throwable> onFailure) {
+        this.appendTimes = appendTimes;
         this.writes = writes;
         this.onFailure = onFailure;
         this.log = log;
@@ -98,7 +105,7 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public boolean appendEntry(LogEntry entry) {
-        boolean done = write(() -> log.appendEntry(entry));
+        boolean done = append(() -> log.appendEntry(entry));
         if (done) {
             forced(entry);
         }
@@ -107,7 +114,7 @@ final class WatchedLog implements LogStorage {
 
     @Override
     public int appendEntries(List<LogEntry> entries) {
-        int done = write(() -> log.appendEntries(entries));
+        int done = append(() -> log.appendEntries(entries));
         if (done > 0) {
             forced(entries.get(done - 1));
         }
@@ -129,6 +136,15 @@ final class WatchedLog implements LogStorage {
     public boolean reset(long nextLogIndex) {
         reached.forced(nextLogIndex - 1, 0);
         return write(() -> log.reset(nextLogIndex));
+    }
+
+    private <T> T append(Supplier<T> call) {
+        return write(() -> {
+            long beganNs = System.nanoTime();
+            T done = call.get();
+            appendTimes.accept(System.nanoTime() - beganNs);
+            return done;
+        });
     }
 
     private <T> T write(Supplier<T> call) {

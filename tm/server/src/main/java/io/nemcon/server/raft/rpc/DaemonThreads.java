@@ -1,22 +1,13 @@
 package io.nemcon.server.raft.rpc;
 
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Makes threads that do not keep the process alive, called {@code name-1}, {@code name-2}. */
-public final class DaemonThreads implements ThreadFactory {
+public final class DaemonThreads {
 
-    private final String name;
-    private final AtomicInteger made = new AtomicInteger();
+    private DaemonThreads() {}
 
-    public DaemonThreads(String name) {
-        this.name = name;
-    }
-
-    @Override
-    public Thread newThread(Runnable body) {
-        Thread thread = new Thread(body, name + "-" + made.incrementAndGet());
-        thread.setDaemon(true);
-        return thread;
+    public static ThreadFactory named(String name) {
+        return Thread.ofPlatform().daemon().name(name + "-", 1).factory();
     }
 }

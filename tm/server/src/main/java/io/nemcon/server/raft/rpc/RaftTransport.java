@@ -61,7 +61,7 @@ public final class RaftTransport implements AutoCloseable {
                     "internal error: the Raft transport of group " + group + " was already started");
         }
         ScheduledThreadPoolExecutor greeter =
-                new ScheduledThreadPoolExecutor(1, new DaemonThreads("nemcon-raft-greeter"));
+                new ScheduledThreadPoolExecutor(1, DaemonThreads.named("nemcon-raft-greeter"));
         greeter.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         int threads = Math.max(THREADS_MIN, 2 * Runtime.getRuntime().availableProcessors());
         ThreadPoolExecutor requests = new ThreadPoolExecutor(
@@ -70,7 +70,7 @@ public final class RaftTransport implements AutoCloseable {
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(REQUESTS_WAITING_MAX),
-                new DaemonThreads("nemcon-raft-request"));
+                DaemonThreads.named("nemcon-raft-request"));
         requests.allowCoreThreadTimeOut(true);
         GreetedPeers peers = new GreetedPeers(group, links, incarnations, identity, greeter);
         started = new Started(peers, new AppendPace(greeter, host::nanoTime), greeter, requests);

@@ -8,7 +8,6 @@ import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -61,11 +60,7 @@ interface TreeLeader {
 
     static List<Long> decodeSessions(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        List<Long> sessions = new ArrayList<>();
-        for (int left = in.readCount(in.remaining()); left > 0; left--) {
-            sessions.add(in.readLong());
-        }
-        return sessions;
+        return in.readList(in.remaining(), ByteReader::readLong);
     }
 
     /** Returns the status and text of a failed request. What is not known to have failed has an unknown outcome. */

@@ -2,6 +2,7 @@ package io.nemcon.server.tree.service;
 
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
+import io.nemcon.node.log.ForwardingLog;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
@@ -11,7 +12,6 @@ import io.nemcon.server.raft.DeferredSnapshots;
 import io.nemcon.server.tree.GroupState;
 import io.nemcon.server.tree.TreeEntry;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The group's log as the ledger sees it. It takes the tree's entries and the tree's part of snapshots out of what the
  * ledger gets, and hands them to the tree's thread. Until the tree is used, it passes everything on unchanged.
  */
-final class TreeLog implements ReplicatedLog {
+final class TreeLog implements ForwardingLog {
 
     /** What the tree is told, on the apply thread and in the order of the log. */
     interface TreeInput {
@@ -65,43 +65,13 @@ final class TreeLog implements ReplicatedLog {
     }
 
     @Override
+    public ReplicatedLog log() {
+        return log;
+    }
+
+    @Override
     public void start(LogListener ledger) throws LogException {
         log.start(new Splitter(ledger));
-    }
-
-    @Override
-    public void propose(byte[] entry, long expectedTerm, ProposeCallback callback) {
-        log.propose(entry, expectedTerm, callback);
-    }
-
-    @Override
-    public void readIndex(ReadCallback callback) {
-        log.readIndex(callback);
-    }
-
-    @Override
-    public boolean execute(Runnable action) {
-        return log.execute(action);
-    }
-
-    @Override
-    public LogState state() {
-        return log.state();
-    }
-
-    @Override
-    public @Nullable Map<String, Integer> versionsOfOthers() {
-        return log.versionsOfOthers();
-    }
-
-    @Override
-    public void snapshot() {
-        log.snapshot();
-    }
-
-    @Override
-    public void close() {
-        log.close();
     }
 
     private final class Splitter implements LogListener, DeferredSnapshots {
@@ -141,24 +111,19 @@ final class TreeLog implements ReplicatedLog {
         }
 
         @Override
-        public byte[] takeSnapshot() {
+        public ByteChunks takeSnapshot() {
             throw new UnsupportedOperationException("internal error: the ledger's thread must not wait for the tree");
         }
 
         @Override
         public CompletableFuture<ByteChunks> beginSnapshot() {
-            return withTree(ledger.captureSnapshot());
+            return withTree(ledger.takeSnapshot());
         }
 
         @Override
-        public void restoreSnapshot(long index, long term, byte[] snapshot) {
-            loadSnapshot(index, term, ByteChunks.of(snapshot));
-        }
-
-        @Override
-        public void loadSnapshot(long index, long term, ByteChunks snapshot) {
+        public void restoreSnapshot(long index, long term, ByteChunks snapshot) {
             GroupState state = GroupState.of(snapshot);
-            ledger.loadSnapshot(index, term, state.ledger());
+            ledger.restoreSnapshot(index, term, state.ledger());
             if (used || state.tree() != null) {
                 used = state.tree() != null;
                 pins = pinsOfLedger.get();

@@ -1,5 +1,6 @@
 package io.nemcon.simulation.log;
 
+import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;
@@ -86,7 +87,7 @@ public final class SimLog implements ReplicatedLog {
         machine.after(20 * MILLI, () -> {
             Disk.Saved saved = disk.snapshot;
             if (saved != null) {
-                of.restoreSnapshot(saved.index(), saved.term(), saved.bytes());
+                of.restoreSnapshot(saved.index(), saved.term(), ByteChunks.of(saved.bytes()));
                 applied = saved.entries();
                 machine.trace(() -> "restored its snapshot at index " + saved.index());
             }
@@ -114,7 +115,7 @@ public final class SimLog implements ReplicatedLog {
     }
 
     private byte[] ledgerState() {
-        return (ledger == null ? listener() : ledger).takeSnapshot();
+        return (ledger == null ? listener() : ledger).takeSnapshot().toByteArray();
     }
 
     // ---- entries
@@ -204,7 +205,7 @@ public final class SimLog implements ReplicatedLog {
         if (listener() instanceof DeferredSnapshots deferred) {
             deferred.beginSnapshot().thenAccept(bytes -> machine.after(0, () -> encoded.accept(bytes.toByteArray())));
         } else {
-            encoded.accept(listener().takeSnapshot());
+            encoded.accept(listener().takeSnapshot().toByteArray());
         }
     }
 
@@ -222,7 +223,7 @@ public final class SimLog implements ReplicatedLog {
         disk.held = Math.max(disk.held, saved.entries());
         applied = saved.entries();
         own.clear();
-        listener().restoreSnapshot(saved.index(), saved.term(), saved.bytes());
+        listener().restoreSnapshot(saved.index(), saved.term(), ByteChunks.of(saved.bytes()));
         hold(disk.held);
     }
 

@@ -4,8 +4,12 @@ import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Runs each task on the thread that hands it over. Never ends. */
-final class OwnThread extends AbstractExecutorService {
+/** Runs each task at once, in the caller's thread. Never ends. */
+public final class InPlace extends AbstractExecutorService {
+
+    public static final InPlace EXECUTOR = new InPlace();
+
+    private InPlace() {}
 
     @Override
     public void execute(Runnable task) {
