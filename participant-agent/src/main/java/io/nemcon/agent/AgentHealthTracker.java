@@ -21,51 +21,46 @@ final class AgentHealthTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentHealthTracker.class);
 
-    /** One published state. Times are on the monotonic clock, so that ages keep growing between rounds. */
-    private record Snapshot(
-            boolean active,
-            String coordinatorFailure,
-            String resourceFailure,
-            @Nullable Long activeSinceNanos,
-            @Nullable Long lastScanNanos,
-            @Nullable Long lastOnScheduleNanos,
-            long logIndex,
-            int unfinishedBranchCount,
-            @Nullable Long oldestUnfinishedSinceNanos,
-            @Nullable Long oldestPreparedSinceNanos,
-            @Nullable PreparedUse preparedTxUsage,
-            @Nullable UndoUse undoLogState,
-            long roundsCompleted,
-            long roundsFailed,
-            long branchesCommitted,
-            long branchesRolledBack) {}
+    /** What is published together. Times are on the monotonic clock, so that ages keep growing between rounds. */
+    private static final class State implements Cloneable {
+        private String coordinatorFailure = "";
+        private String resourceFailure = "";
+        private @Nullable Long activeSinceNanos;
+        private @Nullable Long lastScanNanos;
+
+        /** When the agent last scanned, or found that no scan was due. */
+        private @Nullable Long lastOnScheduleNanos;
+
+        private long logIndex;
+        private int unfinishedBranchCount;
+        private @Nullable Long oldestUnfinishedSinceNanos;
+
+        /** When the oldest prepared branch was prepared. */
+        private @Nullable Long oldestPreparedSinceNanos;
+
+        private @Nullable PreparedUse preparedTxUsage;
+        private @Nullable UndoUse undoLogState;
+        private long roundsCompleted;
+        private long roundsFailed;
+        private long branchesCommitted;
+        private long branchesRolledBack;
+
+        /** Returns a copy that shares nothing mutable, because all fields hold immutable values. */
+        State snapshot() {
+            try {
+                return (State) clone();
+            } catch (CloneNotSupportedException impossible) {
+                throw new AssertionError(impossible);
+            }
+        }
+    }
 
     private final ResourceName resource;
     private final Watching thresholds;
     private final LongSupplier clockNanos;
 
-    private String coordinatorFailure = "";
-    private String resourceFailure = "";
-    private @Nullable Long activeSinceNanos;
-    private @Nullable Long lastScanNanos;
-
-    /** When the agent last scanned, or found that no scan was due. */
-    private @Nullable Long lastOnScheduleNanos;
-
-    private long logIndex;
-    private int unfinishedBranchCount;
-    private @Nullable Long oldestUnfinishedSinceNanos;
-
-    /** When the oldest prepared branch was prepared. */
-    private @Nullable Long oldestPreparedSinceNanos;
-
-    private @Nullable PreparedUse preparedTxUsage;
-    private @Nullable UndoUse undoLogState;
+    private final State state = new State();
     private boolean preparedLimitWarningLogged;
-    private long roundsCompleted;
-    private long roundsFailed;
-    private long branchesCommitted;
-    private long branchesRolledBack;
 
     /** When the redo log last had all committed changes. Set by the redo shipping thread. */
     private volatile @Nullable Long redoCaughtUpNanos;
@@ -73,52 +68,52 @@ final class AgentHealthTracker {
     /** Set by the redo shipping thread and visible at once, without {@link #publish}. */
     private volatile String redoShippingFailure = "";
 
-    private volatile Snapshot publishedSnapshot;
+    private volatile State publishedSnapshot;
 
     AgentHealthTracker(ResourceName resource, Watching thresholds, LongSupplier clockNanos) {
         this.resource = resource;
         this.thresholds = thresholds;
         this.clockNanos = clockNanos;
-        this.publishedSnapshot = takeSnapshot();
+        this.publishedSnapshot = state.snapshot();
     }
 
     /** Records whether the coordinator has made this agent the active one. */
     void recordRole(boolean active) {
-        coordinatorFailure = "";
+        state.coordinatorFailure = "";
         if (!active) {
             resetForStandby();
-        } else if (activeSinceNanos == null) {
-            activeSinceNanos = clockNanos.getAsLong();
+        } else if (state.activeSinceNanos == null) {
+            state.activeSinceNanos = clockNanos.getAsLong();
         }
     }
 
     /** Clears the state of the resource, because another agent recovers it now. */
     private void resetForStandby() {
-        activeSinceNanos = null;
-        resourceFailure = "";
-        oldestPreparedSinceNanos = null;
-        preparedTxUsage = null;
-        undoLogState = null;
+        state.activeSinceNanos = null;
+        state.resourceFailure = "";
+        state.oldestPreparedSinceNanos = null;
+        state.preparedTxUsage = null;
+        state.undoLogState = null;
         preparedLimitWarningLogged = false;
-        unfinishedBranchCount = 0;
-        oldestUnfinishedSinceNanos = null;
+        state.unfinishedBranchCount = 0;
+        state.oldestUnfinishedSinceNanos = null;
     }
 
     void recordCoordinatorFailure(String reason) {
-        coordinatorFailure = reason;
-        activeSinceNanos = null; // The coordinator may have made another agent active meanwhile.
+        state.coordinatorFailure = reason;
+        state.activeSinceNanos = null; // The coordinator may have made another agent active meanwhile.
     }
 
     void recordResourceFailure(String reason) {
-        resourceFailure = reason;
+        state.resourceFailure = reason;
     }
 
     /** Records the branches that the coordinator wants this agent to finish. */
     void recordUnfinishedBranches(Answer.Unfinished answer) {
         long nowNanos = clockNanos.getAsLong();
-        logIndex = answer.index();
-        unfinishedBranchCount = answer.branches().size();
-        oldestUnfinishedSinceNanos =
+        state.logIndex = answer.index();
+        state.unfinishedBranchCount = answer.branches().size();
+        state.oldestUnfinishedSinceNanos =
                 answer.branches().stream().mapToLong(Answer.UnfinishedBranch::decidedAgoMs).max().stream()
                         .mapToObj(agoMs -> nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, agoMs)))
                         .findFirst()
@@ -126,18 +121,19 @@ final class AgentHealthTracker {
     }
 
     void recordScan() {
-        lastScanNanos = clockNanos.getAsLong();
-        lastOnScheduleNanos = lastScanNanos;
-        resourceFailure = "";
+        state.lastScanNanos = clockNanos.getAsLong();
+        state.lastOnScheduleNanos = state.lastScanNanos;
+        state.resourceFailure = "";
     }
 
     void recordNoScanDue() {
-        lastOnScheduleNanos = clockNanos.getAsLong();
+        state.lastOnScheduleNanos = clockNanos.getAsLong();
     }
 
     /** @param ageMs age of the oldest prepared branch; negative if there is none */
     void recordOldestPreparedAge(long ageMs) {
-        oldestPreparedSinceNanos = ageMs < 0 ? null : clockNanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(ageMs);
+        state.oldestPreparedSinceNanos =
+                ageMs < 0 ? null : clockNanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(ageMs);
     }
 
     /**
@@ -145,7 +141,7 @@ final class AgentHealthTracker {
      * has fallen below.
      */
     void recordPreparedTxUsage(PreparedUse use) {
-        preparedTxUsage = use;
+        state.preparedTxUsage = use;
         boolean reached = use.reaches(thresholds.preparedWarningPercent());
         if (reached && !preparedLimitWarningLogged) {
             LOG.warn("resource {}: {}", resource, describeTooManyPrepared(use));
@@ -159,9 +155,9 @@ final class AgentHealthTracker {
 
     /** Records the state of the undo log, and warns of new damage. */
     void recordUndoLogState(@Nullable UndoUse use) {
-        String before = undoLogDamage(undoLogState);
+        String before = undoLogDamage(state.undoLogState);
         String damage = undoLogDamage(use);
-        undoLogState = use;
+        state.undoLogState = use;
         if (!damage.isEmpty() && !damage.equals(before)) {
             LOG.warn("resource {}: {}", resource, AgentRules.damaged(damage));
         } else if (damage.isEmpty() && !before.isEmpty()) {
@@ -170,16 +166,16 @@ final class AgentHealthTracker {
     }
 
     void recordRoundCompleted() {
-        roundsCompleted++;
+        state.roundsCompleted++;
     }
 
     void recordRoundFailed() {
-        roundsFailed++;
+        state.roundsFailed++;
     }
 
     void recordBranchFinished(boolean byCommit) {
-        branchesCommitted += byCommit ? 1 : 0;
-        branchesRolledBack += byCommit ? 0 : 1;
+        state.branchesCommitted += byCommit ? 1 : 0;
+        state.branchesRolledBack += byCommit ? 0 : 1;
     }
 
     /** Records that everything committed so far is copied for the redo log. */
@@ -202,35 +198,16 @@ final class AgentHealthTracker {
 
     /** Makes the data recorded so far visible to {@link #publishedHealth}. */
     void publish() {
-        publishedSnapshot = takeSnapshot();
-    }
-
-    private Snapshot takeSnapshot() {
-        return new Snapshot(
-                activeSinceNanos != null,
-                coordinatorFailure,
-                resourceFailure,
-                activeSinceNanos,
-                lastScanNanos,
-                lastOnScheduleNanos,
-                logIndex,
-                unfinishedBranchCount,
-                oldestUnfinishedSinceNanos,
-                oldestPreparedSinceNanos,
-                preparedTxUsage,
-                undoLogState,
-                roundsCompleted,
-                roundsFailed,
-                branchesCommitted,
-                branchesRolledBack);
+        publishedSnapshot = state.snapshot();
     }
 
     VitalSigns publishedHealth() {
-        Snapshot snapshot = publishedSnapshot;
+        State snapshot = publishedSnapshot;
+        boolean active = snapshot.activeSinceNanos != null;
         long nowNanos = clockNanos.getAsLong();
         return new VitalSigns(
                 resource,
-                snapshot.active,
+                active,
                 snapshot.coordinatorFailure.isEmpty(),
                 snapshot.resourceFailure.isEmpty(),
                 ageMs(snapshot.lastScanNanos, nowNanos),
@@ -246,10 +223,10 @@ final class AgentHealthTracker {
                         snapshot.roundsFailed,
                         snapshot.branchesCommitted,
                         snapshot.branchesRolledBack,
-                        snapshot.active ? ageMs(redoCaughtUpNanos, nowNanos) : VitalSigns.NEVER));
+                        active ? ageMs(redoCaughtUpNanos, nowNanos) : VitalSigns.NEVER));
     }
 
-    private List<String> describeFaults(Snapshot snapshot, long nowNanos) {
+    private List<String> describeFaults(State snapshot, long nowNanos) {
         PreparedUse use = snapshot.preparedTxUsage;
         return AgentRules.faults(new AgentRules.Observation(
                 snapshot.coordinatorFailure,
@@ -268,7 +245,7 @@ final class AgentHealthTracker {
      * Returns the time since the agent was last on schedule, or since it became active if that was later; 0 if it is not
      * active.
      */
-    private static long timeWithoutScanMs(Snapshot snapshot, long nowNanos) {
+    private static long timeWithoutScanMs(State snapshot, long nowNanos) {
         Long since = snapshot.activeSinceNanos;
         if (since == null) {
             return 0;

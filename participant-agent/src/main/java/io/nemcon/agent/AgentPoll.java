@@ -21,28 +21,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Notifications may get lost, and an agent that is replaced by another one gets none. The poll is therefore the
  * reliable way for an agent to learn that its role (active or standby) has changed, that its resource is suspended, or
  * that work has arrived while it is idle.
+ *
+ * @param timer schedules the polls, which end when it is closed
+ * @param agents a live view of this process's agents
  */
-final class AgentPoll {
+record AgentPoll(AgentPort port, Host.Timer timer, Collection<ResourceAgent> agents) {
 
     /** The interval in a process without an active agent, and after a failure. */
     static final long INTERVAL_MS = 10_000;
 
     /** A fallback timeout for one poll. Normally the channel's own deadline expires first. */
     private static final long TIMEOUT_MS = 60_000;
-
-    private final AgentPort port;
-    private final Host.Timer timer;
-    private final Collection<ResourceAgent> agents;
-
-    /**
-     * @param timer schedules the polls, which end when it is closed
-     * @param agents a live view of this process's agents
-     */
-    AgentPoll(AgentPort port, Host.Timer timer, Collection<ResourceAgent> agents) {
-        this.port = port;
-        this.timer = timer;
-        this.agents = agents;
-    }
 
     void start() {
         schedulePoll(ScanPace.INTERVAL_MS);

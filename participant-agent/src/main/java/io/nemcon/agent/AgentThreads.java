@@ -13,9 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +59,7 @@ final class AgentThreads implements AutoCloseable {
     private final NeededTimer overdueCheckTimer;
 
     /** Guards the fields below, and those of all jobs and runners. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     private final NavigableSet<Job> readyJobs = new TreeSet<>(AgentThreads::compareByDeadline);
     private final Set<Job> runningJobs = new LinkedHashSet<>();
@@ -89,7 +87,9 @@ final class AgentThreads implements AutoCloseable {
      * @param round runs one recovery round and returns the milliseconds until the next one; never called concurrently
      */
     Job addJob(LongSupplier round) {
-        return callLocked(() -> new Job(round, jobsCreated++));
+        synchronized (lock) {
+            return new Job(round, jobsCreated++);
+        }
     }
 
     /** The recurring task that runs the recovery rounds of one agent. */
@@ -114,15 +114,15 @@ final class AgentThreads implements AutoCloseable {
 
         /** Starts the next round soon, or after the one that is running. Never blocks. */
         void wake() {
-            runLocked(() -> {
+            synchronized (lock) {
                 if (runner == null) {
                     becomeReady(this, OVERDUE_AFTER_WAKE_NANOS);
                 } else {
                     wokenWhileRunning = true;
                 }
-            });
+            }
             // Dispatch on the timer, because the caller may be an event loop.
-            timer.schedule(() -> runLocked(() -> dispatch(0)), 0);
+            timer.schedule(AgentThreads.this::dispatchReadyJobs, 0);
         }
 
         /**
@@ -130,7 +130,7 @@ final class AgentThreads implements AutoCloseable {
          * driver is not interrupted. The returned future completes when no round is running.
          */
         CompletableFuture<Void> cancel() {
-            runLocked(() -> {
+            synchronized (lock) {
                 cancelled = true;
                 readyJobs.remove(this);
                 if (runner == null) {
@@ -138,7 +138,7 @@ final class AgentThreads implements AutoCloseable {
                 } else {
                     runner.interrupt();
                 }
-            });
+            }
             return stopped;
         }
     }
@@ -176,18 +176,18 @@ final class AgentThreads implements AutoCloseable {
 
         /** Waits for a job. Returns null if the thread is to end. */
         private @Nullable Job awaitNextJob() {
-            CompletableFuture<Void> signal = callLocked(() -> wakeSignal);
+            CompletableFuture<Void> signal;
+            synchronized (lock) {
+                signal = wakeSignal;
+            }
             try {
                 host.await(signal, THREAD_KEEP_ALIVE_NANOS);
             } catch (InterruptedException | ExecutionException | TimeoutException notSignalled) {
                 // A job may have been assigned anyway, which is checked below.
             }
-            lock.lock();
-            try {
+            synchronized (lock) {
                 idleRunners.remove(this);
                 return job;
-            } finally {
-                lock.unlock();
             }
         }
     }
@@ -253,7 +253,7 @@ final class AgentThreads implements AutoCloseable {
      * @param completedNormally false if the round threw an exception, which ends its thread
      */
     private void onRoundFinished(Runner runner, Job job, long waitMs, boolean completedNormally) {
-        runLocked(() -> {
+        synchronized (lock) {
             runningJobs.remove(job);
             job.runner = null;
             runner.job = null;
@@ -263,7 +263,7 @@ final class AgentThreads implements AutoCloseable {
             }
             scheduleNextRound(job, waitMs);
             dispatch(1);
-        });
+        }
     }
 
     private void scheduleNextRound(Job job, long waitMs) {
@@ -280,48 +280,40 @@ final class AgentThreads implements AutoCloseable {
     }
 
     private void onRoundDue(Job job, long roundsStarted, long delayNanos) {
-        runLocked(() -> {
+        synchronized (lock) {
             if (job.roundsStarted == roundsStarted) {
                 becomeReady(job, delayNanos);
                 dispatch(0);
             }
-        });
-    }
-
-    private boolean hasReadyJobs() {
-        return callLocked(() -> !readyJobs.isEmpty());
-    }
-
-    private void dispatchOverdueJobs() {
-        runLocked(() -> dispatch(runningJobs.size()));
-    }
-
-    private <T> T callLocked(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
         }
     }
 
-    private void runLocked(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-        } finally {
-            lock.unlock();
+    private boolean hasReadyJobs() {
+        synchronized (lock) {
+            return !readyJobs.isEmpty();
+        }
+    }
+
+    private void dispatchReadyJobs() {
+        synchronized (lock) {
+            dispatch(0);
+        }
+    }
+
+    private void dispatchOverdueJobs() {
+        synchronized (lock) {
+            dispatch(runningJobs.size());
         }
     }
 
     /** Starts no more rounds, and ends each thread as soon as it is idle. */
     @Override
     public void close() {
-        runLocked(() -> {
+        synchronized (lock) {
             closed = true;
             readyJobs.clear();
             idleRunners.forEach(runner -> runner.wakeSignal.complete(null));
             idleRunners.clear();
-        });
+        }
     }
 }

@@ -22,30 +22,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a recovery agent's requests and queries to the coordinator group, and waits for each response with a timeout.
  */
-final class CoordinatorCalls {
+record CoordinatorCalls(AgentPort port, long timeoutMs) {
 
     /** A fallback timeout for one call. Normally the channel's own deadline expires first. */
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
 
     private static final long RETRY_DELAY_MS = 50;
 
-    private final AgentPort port;
-    private final long timeoutMs;
-
     CoordinatorCalls(AgentPort port) {
         this(port, DEFAULT_TIMEOUT_MS);
-    }
-
-    CoordinatorCalls(AgentPort port, long timeoutMs) {
-        this.port = port;
-        this.timeoutMs = timeoutMs;
     }
 
     /**
      * @throws GroupUnreachableException if there is no response, the command is refused, or the session has ended
      */
     Result request(SessionCommand command) throws GroupUnreachableException, InterruptedException {
-        Result result = requireLiveSession(await(port.request(command)));
+        Result result = await(port.request(command));
+        if (result instanceof Result.SessionEnded ended) {
+            throw new GroupUnreachableException("session " + ended.session() + " has ended");
+        }
         if (result instanceof Result.Refused refused) {
             throw new GroupUnreachableException(
                     "the group refused: " + refused.why(),
@@ -62,13 +57,6 @@ final class CoordinatorCalls {
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("internal error: an asynchronous task failed unexpectedly", impossible);
         }
-    }
-
-    private static Result requireLiveSession(Result result) throws GroupUnreachableException {
-        if (result instanceof Result.SessionEnded ended) {
-            throw new GroupUnreachableException("session " + ended.session() + " has ended");
-        }
-        return result;
     }
 
     <A extends Answer> A query(Query query, Class<A> type) throws GroupUnreachableException, InterruptedException {

@@ -1,7 +1,7 @@
 package io.nemcon.agent;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Remembers the last message for each command, so that repetitions are not logged. A branch that cannot be finished is
@@ -11,17 +11,14 @@ final class DuplicateLogFilter {
 
     private static final int ENTRIES_MAX = 10_000;
 
-    private final Map<String, String> lastMessageByCommand = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > ENTRIES_MAX;
-        }
-    };
+    private final SequencedMap<String, String> lastMessageByCommand = new LinkedHashMap<>();
 
     /** Records the message, and returns whether it differs from the previous one for the same command. */
     boolean isNewMessage(String command, String message) {
-        return !message.equals(lastMessageByCommand.put(command, message));
+        String previous = lastMessageByCommand.put(command, message);
+        if (lastMessageByCommand.size() > ENTRIES_MAX) {
+            lastMessageByCommand.pollFirstEntry();
+        }
+        return !message.equals(previous);
     }
 }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Searches one resource for evidence of the outcome of transactions that belong to another coordinator's ledger, or are
  * held after a restore. Agent thread only.
  */
-final class EvidenceLookup {
+record EvidenceLookup(Host host, RecoverableResource resource, ForeignBranches foreignBranches) {
 
     private static final Logger LOG = LoggerFactory.getLogger(EvidenceLookup.class);
 
@@ -35,16 +35,6 @@ final class EvidenceLookup {
      * The difference is a margin for clock skew.
      */
     private static final long ROLLBACK_PROOF_AGE_MAX_MS = DecisionRecords.KEPT_MS * 3 / 4;
-
-    private final Host host;
-    private final RecoverableResource resource;
-    private final ForeignBranches foreignBranches;
-
-    EvidenceLookup(Host host, RecoverableResource resource, ForeignBranches foreignBranches) {
-        this.host = host;
-        this.resource = resource;
-        this.foreignBranches = foreignBranches;
-    }
 
     boolean hasDueLookups() {
         return !foreignBranches.dueLookupsFor(resource.name(), 1).isEmpty();

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * coordinator has forgotten that session: as long as a lookup is possible, "not committed" must be distinguishable from
  * "unknown".
  */
-final class LastResourceRecovery implements UnreportedCommits.Coordinator {
+final class LastResourceRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastResourceRecovery.class);
 
@@ -355,17 +355,13 @@ final class LastResourceRecovery implements UnreportedCommits.Coordinator {
         return gtrids.isEmpty() ? "none" : gtrids.stream().map(Gtrid::toString).collect(Collectors.joining(", "));
     }
 
-    @Override
-    public List<Answer.OutcomeOf> lookUpOutcomes(List<Gtrid> gtrids)
-            throws GroupUnreachableException, InterruptedException {
+    List<Answer.OutcomeOf> lookUpOutcomes(List<Gtrid> gtrids) throws GroupUnreachableException, InterruptedException {
         return coordinator
                 .query(new Query.Outcomes(gtrids), Answer.Outcomes.class)
                 .outcomes();
     }
 
-    @Override
-    public void report(SessionCommand command, String description)
-            throws GroupUnreachableException, InterruptedException {
+    void report(SessionCommand command, String description) throws GroupUnreachableException, InterruptedException {
         LOG.info("resource {}: {}", resource.name(), description);
         coordinator.request(command);
         if (command instanceof DeciderCommand.Committed commits) {

@@ -7,7 +7,6 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.SessionCommand;
-import io.nemcon.core.recovery.RecoverySettings;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,7 +37,6 @@ public final class ParticipantAgent implements AutoCloseable {
     private static final long IDENTITY_CHECK_TIMEOUT_MS = 2_000;
 
     private final AgentPort port;
-    private final RecoverySettings settings;
     private final DisconnectedSessions disconnectedSessions;
     private final ForeignBranches foreignBranches;
     private final Map<ResourceName, ResourceAgent> agents = new ConcurrentHashMap<>();
@@ -58,9 +56,8 @@ public final class ParticipantAgent implements AutoCloseable {
     /** Null before the first registration, and after {@link #close}. Guarded by {@link #agents}. */
     private @Nullable SharedExecutors executors;
 
-    private ParticipantAgent(AgentPort port, RecoverySettings settings) {
+    private ParticipantAgent(AgentPort port) {
         this.port = port;
-        this.settings = settings;
         this.disconnectedSessions = new DisconnectedSessions(port.host());
         this.foreignBranches = new ForeignBranches(port.host());
         if (OtherLedgerCheck.appliesTo(port)) {
@@ -91,7 +88,7 @@ public final class ParticipantAgent implements AutoCloseable {
     }
 
     static ParticipantAgent of(AgentPort port) {
-        return port.agent(ParticipantAgent.class, of -> new ParticipantAgent(of, RecoverySettings.DEFAULTS));
+        return port.agent(ParticipantAgent.class, ParticipantAgent::new);
     }
 
     /**
@@ -108,7 +105,6 @@ public final class ParticipantAgent implements AutoCloseable {
         ResourceAgent agent = new ResourceAgent(
                 port,
                 resource,
-                settings,
                 thresholds,
                 registrationSequence::incrementAndGet,
                 getOrCreateThreads(),

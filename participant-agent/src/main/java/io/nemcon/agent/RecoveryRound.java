@@ -193,7 +193,7 @@ final class RecoveryRound {
                 boolean incompleteScan = report.command() instanceof SessionCommand.Scanned
                         && !obstacle().isEmpty();
                 if (!suppressed && !incompleteScan) {
-                    sendToCoordinator(report.command());
+                    sendToCoordinator(coordinator, report.command());
                     finishedBranches |= report.command() instanceof SessionCommand.Finished;
                 }
                 yield List.of();
@@ -374,10 +374,6 @@ final class RecoveryRound {
                 .anyMatch(incident -> incident.kind() == IncidentKind.HEURISTIC_ROLLBACK
                         && incident.closing() == null
                         && incident.branch().equals(branch));
-    }
-
-    void sendToCoordinator(SessionCommand command) throws GroupUnreachableException, InterruptedException {
-        sendToCoordinator(coordinator, command);
     }
 
     static void sendToCoordinator(CoordinatorCalls coordinator, SessionCommand command)

@@ -98,7 +98,6 @@ final class ResourceAgent implements AutoCloseable {
     private final AgentPort port;
     private final CoordinatorCalls coordinator;
     private final RecoverableResource resource;
-    private final RecoverySettings settings;
     private final DisconnectedSessions disconnectedSessions;
     private final RepeatedFailureLogger failureLogger;
     private final AgentHealthTracker health;
@@ -229,7 +228,6 @@ final class ResourceAgent implements AutoCloseable {
     ResourceAgent(
             AgentPort port,
             RecoverableResource resource,
-            RecoverySettings settings,
             Watching thresholds,
             LongSupplier registrationSequence,
             AgentThreads threads,
@@ -240,7 +238,6 @@ final class ResourceAgent implements AutoCloseable {
         this.port = port;
         this.coordinator = new CoordinatorCalls(port);
         this.resource = resource;
-        this.settings = settings;
         this.registrationSequence = registrationSequence;
         this.failureLogger = new RepeatedFailureLogger(host, LOG, "recovery of resource " + resource.name());
         this.health = new AgentHealthTracker(resource.name(), thresholds, host::nanoTime);
@@ -639,7 +636,7 @@ final class ResourceAgent implements AutoCloseable {
         groupIdSessionGeneration = generation;
         if (current == null || !id.equals(groupId)) {
             groupId = id;
-            current = new RecoveryProtocol(id, resource.name(), hasCommitMarkers, settings);
+            current = new RecoveryProtocol(id, resource.name(), hasCommitMarkers, RecoverySettings.DEFAULTS);
             protocolHasCommitMarkers = hasCommitMarkers;
             resource.otherModes().limitTo(id);
             protocol = current;
@@ -686,7 +683,7 @@ final class ResourceAgent implements AutoCloseable {
         }
         String hindrance = resource.hindrance();
         if (!hindrance.isEmpty()) {
-            round.sendToCoordinator(cannotRecoverIncident(hindrance));
+            RecoveryRound.sendToCoordinator(coordinator, cannotRecoverIncident(hindrance));
             stepDown(hindrance);
             return 0;
         }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>A different database has unrelated numbers, and must not be mistaken for a restored one. Otherwise one wrong URL
  * would stop all applications' work in the correct database.
  */
-final class RestoreDetector {
+record RestoreDetector(CoordinatorCalls coordinator, AgentPort port, Duration commitReportsTimeout) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreDetector.class);
 
@@ -46,29 +46,12 @@ final class RestoreDetector {
 
     private static final int REPORTS_MAX = 2;
 
-    private final AgentPort port;
-    private final CoordinatorCalls coordinator;
-    private final Duration commitReportsTimeout;
-
-    /** Folder of the embedded ledger; empty if a group keeps the ledger. */
-    private final String ledgerFolder;
-
-    private final boolean embedded;
-
     /**
      * Creates the detector for a recovery agent. An agent begins no new work, so it does not wait for reports from
      * other databases.
      */
     RestoreDetector(CoordinatorCalls coordinator, AgentPort port) {
         this(coordinator, port, Duration.ZERO);
-    }
-
-    RestoreDetector(CoordinatorCalls coordinator, AgentPort port, Duration commitReportsTimeout) {
-        this.port = port;
-        this.coordinator = coordinator;
-        this.commitReportsTimeout = commitReportsTimeout;
-        this.ledgerFolder = port.ledgerFolder();
-        this.embedded = port.isEmbedded();
     }
 
     /**
@@ -111,7 +94,7 @@ final class RestoreDetector {
             throws X, GroupUnreachableException, InterruptedException {
         if (!position.isNumbered()) {
             // No other process uses an embedded ledger, so a different database under this name does no harm.
-            String unnumberedMismatch = embedded
+            String unnumberedMismatch = port.isEmbedded()
                     ? ""
                     : findIdentityMismatch(resource, position, primary, counters, true, false)
                             .reason();
@@ -354,7 +337,7 @@ final class RestoreDetector {
      * container does when it is created anew. With a second resource, the recorded one might hold a decision for it.
      */
     private boolean isReplaceable(ResourceName resource) throws GroupUnreachableException, InterruptedException {
-        if (!embedded) {
+        if (!port.isEmbedded()) {
             return false;
         }
         List<Answer.ResourceRow> known = coordinator
@@ -371,7 +354,7 @@ final class RestoreDetector {
     }
 
     private String describeIdentityMismatch(ResourceName resource, String database, Result.OtherDatabase other) {
-        String remedy = ledgerFolder.isEmpty()
+        String remedy = port.ledgerFolder().isEmpty()
                 ? "stop the processes that use " + resource + ", and remove it: nemcon resource remove " + resource
                         + " --reason \"...\""
                 : "stop the application, and remove the resource: nemcon resource remove " + resource + onLedger()
@@ -386,7 +369,7 @@ final class RestoreDetector {
     }
 
     private String onLedger() {
-        return " --ledger " + Shell.quote(ledgerFolder) + " --reason \"...\"";
+        return " --ledger " + Shell.quote(port.ledgerFolder()) + " --reason \"...\"";
     }
 
     private static String describeMissingTransactions(long number, long mark) {
@@ -413,9 +396,9 @@ final class RestoreDetector {
     private String describeSuspension(ResourceName resource, long incident) {
         String resume = "nemcon incident resume " + incident;
         String remedy = "it takes no new transactions until an operator accepts the loss"
-                + (!embedded
+                + (!port.isEmbedded()
                         ? ": " + resume + " --reason \"...\""
-                        : ledgerFolder.isEmpty()
+                        : port.ledgerFolder().isEmpty()
                                 ? " with nemcon.incidents()"
                                 : " with nemcon.incidents(), or stops the application and runs: " + resume
                                         + onLedger());

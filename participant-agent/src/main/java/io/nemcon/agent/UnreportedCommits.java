@@ -41,16 +41,7 @@ final class UnreportedCommits {
 
     private static final int BATCH_SIZE = DeciderCommand.Settle.GTRIDS_MAX;
 
-    /** The calls to the coordinator that look up and report the outcomes of transactions. */
-    interface Coordinator {
-
-        List<Answer.OutcomeOf> lookUpOutcomes(List<Gtrid> gtrids)
-                throws GroupUnreachableException, InterruptedException;
-
-        void report(SessionCommand command, String description) throws GroupUnreachableException, InterruptedException;
-    }
-
-    private final Coordinator coordinator;
+    private final LastResourceRecovery recovery;
     private final ResourceName resource;
     private final DecisionRecords records;
     private final GroupId groupId;
@@ -65,13 +56,13 @@ final class UnreportedCommits {
      * @param hasUrgentWork whether the agent has work that takes priority over these reports
      */
     UnreportedCommits(
-            Coordinator coordinator,
+            LastResourceRecovery recovery,
             ResourceName resource,
             DecisionRecords records,
             GroupId groupId,
             BooleanSupplier hasUrgentWork) {
         this.hasUrgentWork = hasUrgentWork;
-        this.coordinator = coordinator;
+        this.recovery = recovery;
         this.resource = resource;
         this.records = records;
         this.groupId = groupId;
@@ -86,7 +77,7 @@ final class UnreportedCommits {
         List<ActiveSession> sessions = records.activeSessions(groupId, SESSIONS_MAX);
         Set<Gtrid> ended = new LinkedHashSet<>();
         if (!sessions.isEmpty()) {
-            coordinator.lookUpOutcomes(sessions.stream().map(ActiveSession::key).toList()).stream()
+            recovery.lookUpOutcomes(sessions.stream().map(ActiveSession::key).toList()).stream()
                     .filter(one -> !one.ownerAlive())
                     .forEach(one -> ended.add(one.gtrid()));
         }
@@ -103,7 +94,7 @@ final class UnreportedCommits {
         String evidence = "session " + session.key().session() + " ended before it had reported its last commits, and "
                 + session.suspicion()
                 + ": transactions that it committed in its last seconds may be missing from this database";
-        coordinator.report(
+        recovery.report(
                 SessionCommand.OpenIncident.of(IncidentKind.RESOURCE_SET_BACK, resource, "", evidence), evidence);
     }
 
@@ -132,8 +123,7 @@ final class UnreportedCommits {
     private boolean reportNextBatch(Gtrid key)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         long next = Objects.requireNonNullElse(nextSequenceBySession.remove(key), 1L);
-        List<Committed> commits =
-                records.commitsFrom(new Gtrid(key.group(), key.incarnation(), key.session(), next), BATCH_SIZE);
+        List<Committed> commits = batchOf(key, next);
         if (!commits.isEmpty()) {
             reportCommits(commits);
         }
@@ -145,22 +135,9 @@ final class UnreportedCommits {
         return true;
     }
 
-    private interface BatchConsumer {
-        void accept(List<Committed> commits) throws GroupUnreachableException, InterruptedException;
-    }
-
-    private void forEachBatch(Gtrid first, BatchConsumer consumer)
-            throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
-        long next = first.sequence();
-        List<Committed> commits;
-        do {
-            commits = records.commitsFrom(
-                    new Gtrid(first.group(), first.incarnation(), first.session(), next), BATCH_SIZE);
-            if (!commits.isEmpty()) {
-                consumer.accept(commits);
-                next = commits.get(commits.size() - 1).gtrid().sequence() + 1;
-            }
-        } while (commits.size() == BATCH_SIZE);
+    /** Reads the commits of the key's session, from this sequence number on. */
+    private List<Committed> batchOf(Gtrid key, long sequence) throws ResourceUnreachableException {
+        return records.commitsFrom(new Gtrid(key.group(), key.incarnation(), key.session(), sequence), BATCH_SIZE);
     }
 
     /**
@@ -170,11 +147,17 @@ final class UnreportedCommits {
     void reportHighestCommitMarkers(Gtrid first)
             throws ResourceUnreachableException, GroupUnreachableException, InterruptedException {
         List<DecidedBranch> marks = new ArrayList<>();
-        forEachBatch(first, commits -> {
-            filterUnknownToCoordinator(commits).forEach(commit -> marks.addAll(commit.branches()));
-            marks.retainAll(DeciderCommand.Committed.marksOf(marks));
-        });
-        coordinator.report(
+        long next = first.sequence();
+        List<Committed> commits;
+        do {
+            commits = batchOf(first, next);
+            if (!commits.isEmpty()) {
+                filterUnknownToCoordinator(commits).forEach(commit -> marks.addAll(commit.branches()));
+                marks.retainAll(DeciderCommand.Committed.marksOf(marks));
+                next = commits.getLast().gtrid().sequence() + 1;
+            }
+        } while (commits.size() == BATCH_SIZE);
+        recovery.report(
                 new DeciderCommand.Unreported(resource, first.session(), DeciderCommand.Committed.marksOf(marks)),
                 "reporting the latest commits of session " + first.session() + " to the group, because another database"
                         + " was restarted and must be checked for lost commits");
@@ -183,8 +166,8 @@ final class UnreportedCommits {
     private List<Committed> filterUnknownToCoordinator(List<Committed> commits)
             throws GroupUnreachableException, InterruptedException {
         Set<Gtrid> unknown = new HashSet<>();
-        for (Answer.OutcomeOf one : coordinator.lookUpOutcomes(
-                commits.stream().map(Committed::gtrid).toList())) {
+        for (Answer.OutcomeOf one :
+                recovery.lookUpOutcomes(commits.stream().map(Committed::gtrid).toList())) {
             if (one.outcome() == Outcome.PENDING) {
                 unknown.add(one.gtrid());
             }
@@ -209,7 +192,7 @@ final class UnreportedCommits {
             }
         }
         if (!events.isEmpty()) {
-            coordinator.report(
+            recovery.report(
                     DeciderCommand.Committed.of(events, marks),
                     "its decision table has "
                             + Plurals.count(

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
@@ -82,14 +83,7 @@ public final class XaRecoverableResource implements RecoverableResource {
     private final Map<String, Xid> recoveredXids = new LinkedHashMap<>();
 
     /** Heuristic completions that the driver reported, with the Xids to forget: not every driver lists them. */
-    private final Map<String, HeuristicCompletion> heuristicCompletions = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, HeuristicCompletion> eldest) {
-            return size() > HEURISTIC_COMPLETIONS_MAX;
-        }
-    };
+    private final SequencedMap<String, HeuristicCompletion> heuristicCompletions = new LinkedHashMap<>();
 
     private record HeuristicCompletion(Xid xid, Heuristic outcome) {}
 
@@ -260,6 +254,9 @@ public final class XaRecoverableResource implements RecoverableResource {
             Heuristic outcome = heuristicOutcomeOf(failed.errorCode);
             if (outcome != null) {
                 heuristicCompletions.put(branch.text(), new HeuristicCompletion(xid, outcome));
+                if (heuristicCompletions.size() > HEURISTIC_COMPLETIONS_MAX) {
+                    heuristicCompletions.pollFirstEntry();
+                }
             }
             return describeErrorOrThrow(call, branch, failed);
         } catch (SQLException | RuntimeException failed) {

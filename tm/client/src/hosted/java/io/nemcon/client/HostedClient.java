@@ -1,5 +1,6 @@
 package io.nemcon.client;
 
+import io.nemcon.client.risk.Risks;
 import io.nemcon.client.group.Lines;
 import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.node.GroupChannel;
@@ -17,7 +18,7 @@ public final class HostedClient {
 
     /** Opens the channel to the group that such a client uses. */
     public static GroupChannel connect(Host host, NemconConfig config, Lines lines) {
-        return RemoteGroup.forSessions(host, NemconClient.groupConfig(config), lines);
+        return RemoteGroup.forSessions(host, NemconClient.groupConfig(config), lines, Risks.NONE);
     }
 
     /**

@@ -20,7 +20,6 @@ import io.nemcon.node.recent.OutboxProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import javax.transaction.xa.Xid;
@@ -42,7 +41,7 @@ final class ClientAgentPort implements AgentPort {
     private final Sessions sessions;
     private final Outboxes outboxes;
     private final Risks risks;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private @Nullable AutoCloseable agent;
     private boolean closed;
 
@@ -185,15 +184,14 @@ final class ClientAgentPort implements AgentPort {
 
     @Override
     public void onAgentNews(AgentNews listener) {
-        sessions.onAgentWanted(listener::wanted);
-        sessions.onOwnersDisconnected(listener::ownersDisconnected);
-        sessions.onReplaced(listener::sessionReplaced);
+        sessions.notifications().tellAgent(listener::wanted);
+        sessions.notifications().tellDisconnected(listener::ownersDisconnected);
+        sessions.notifications().tellReplaced(listener::sessionReplaced);
     }
 
     @Override
     public <A extends AutoCloseable> A agent(Class<A> type, Function<AgentPort, A> make) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 throw new IllegalStateException("no recovery agent can be added, because the client is closed");
             }
@@ -205,20 +203,15 @@ final class ClientAgentPort implements AgentPort {
                         + agent.getClass().getName() + ", which is not a " + type.getName());
             }
             return type.cast(agent);
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Closes the agent, if there is one. No agent is created from now on. */
     void close() throws Exception {
         AutoCloseable closing;
-        lock.lock();
-        try {
+        synchronized (lock) {
             closed = true;
             closing = agent;
-        } finally {
-            lock.unlock();
         }
         if (closing != null) {
             closing.close();

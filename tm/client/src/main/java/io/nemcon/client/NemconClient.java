@@ -100,7 +100,6 @@ final class NemconClient implements Nemcon {
                 config.isInMemory(),
                 risks);
         this.userTransaction = manager.userTransaction();
-        userTransaction.deferUnlocksUntilCompletion(holds);
         this.registry = manager.synchronizationRegistry();
         this.enlister = manager.enlister();
         this.outboxes = new Outboxes(host, config.name(), manager);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -318,14 +319,10 @@ public record NemconConfig(
                 + ", risks=" + risks + ", acceptedRisks=" + acceptedRisks + "]";
     }
 
-    private NemconConfig with(Change change) {
+    private NemconConfig with(Consumer<Draft> change) {
         Draft draft = new Draft(this);
-        change.to(draft);
+        change.accept(draft);
         return draft.finish();
-    }
-
-    private interface Change {
-        void to(Draft draft);
     }
 
     /** The components as mutable fields, so that a setter names only what it changes. */

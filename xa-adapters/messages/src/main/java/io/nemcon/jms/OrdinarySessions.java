@@ -17,17 +17,11 @@ import java.util.Objects;
  * begins a transaction for each message looks atomic, but acknowledges the message before the databases commit. A
  * message that such a session sends survives a rollback.
  */
-final class OrdinarySessions {
+record OrdinarySessions(SessionChecks checks) {
 
     private static final Class<?>[] SESSION = {QueueSession.class, TopicSession.class};
     private static final Class<?>[] CONSUMER = {QueueReceiver.class, TopicSubscriber.class};
     private static final Class<?>[] PRODUCER = {QueueSender.class, TopicPublisher.class};
-
-    private final SessionChecks checks;
-
-    OrdinarySessions(SessionChecks checks) {
-        this.checks = checks;
-    }
 
     Session watched(Session session) {
         return (Session) Proxies.of(SESSION, (self, method, arguments) -> {

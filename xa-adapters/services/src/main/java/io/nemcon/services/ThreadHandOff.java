@@ -3,7 +3,6 @@ package io.nemcon.services;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +29,7 @@ public final class ThreadHandOff implements AutoCloseable {
     private final TransactionManager transactions;
     private final @Nullable Transaction transaction;
     private final @Nullable ThreadHandOff outer;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     /** Number of wrapped tasks that are running. Guarded by the lock, like the fields below. */
     private int running;
@@ -81,12 +80,9 @@ public final class ThreadHandOff implements AutoCloseable {
     }
 
     private void count(int tasks, boolean returned) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             running += tasks;
             succeeded |= returned;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -96,15 +92,12 @@ public final class ThreadHandOff implements AutoCloseable {
      * @throws IllegalStateException if nobody waits for that work any more
      */
     void calls(String service) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 throw new IllegalStateException(service + " is not called: the thread of " + transaction
                         + " no longer waits for the work that makes this call");
             }
             called = true;
-        } finally {
-            lock.unlock();
         }
         if (outer != null) {
             outer.calls(service);
@@ -130,12 +123,9 @@ public final class ThreadHandOff implements AutoCloseable {
 
     private void end(boolean abandoned) {
         boolean unaccounted;
-        lock.lock();
-        try {
+        synchronized (lock) {
             unaccounted = !closed && called && (running > 0 || (abandoned && succeeded));
             closed = true;
-        } finally {
-            lock.unlock();
         }
         if (!unaccounted || transaction == null) {
             return;

@@ -14,20 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One query is under way at a time. Each step runs on the channel's or the timer's thread and does not block.
  */
-final class DoubtWatch {
+record DoubtWatch(Environment environment, Gtrid gtrid, TransactionMetrics metrics) {
 
     /** Also the time that agents have to report the branches of a forgotten transaction. */
     private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-    private final Environment environment;
-    private final Gtrid gtrid;
-    private final TransactionMetrics metrics;
-
-    DoubtWatch(Environment environment, Gtrid gtrid, TransactionMetrics metrics) {
-        this.environment = environment;
-        this.gtrid = gtrid;
-        this.metrics = metrics;
-    }
 
     /** Asks until the ledger has the outcome, or has no branch that waits for one, or the client is closed. */
     void askLater() {

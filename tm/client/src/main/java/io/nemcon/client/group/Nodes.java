@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,6 @@ final class Nodes {
     private final Lines network;
     private final PushListener pushes;
     private final List<NodeConnection> lines = new CopyOnWriteArrayList<>();
-    private final ReentrantLock adding = new ReentrantLock();
     private final AtomicInteger turn = new AtomicInteger();
     private volatile @Nullable NodeConnection leader;
 
@@ -64,6 +62,10 @@ final class Nodes {
         if (believed != null && believed != avoid && believed.isUp()) {
             return believed;
         }
+        return nextInTurn(avoid);
+    }
+
+    private @Nullable NodeConnection nextInTurn(@Nullable NodeConnection avoid) {
         int start = turn.getAndIncrement() & Integer.MAX_VALUE;
         for (int i = 0; i < lines.size(); i++) {
             NodeConnection line = lines.get((start + i) % lines.size());
@@ -100,15 +102,7 @@ final class Nodes {
     /** Returns the node for a watch: any that is connected, in turn. The leader comes last, for it has enough to do. */
     @Nullable
     NodeConnection chooseForWatch() {
-        NodeConnection busy = leader;
-        int start = turn.getAndIncrement() & Integer.MAX_VALUE;
-        for (int i = 0; i < lines.size(); i++) {
-            NodeConnection line = lines.get((start + i) % lines.size());
-            if (line != busy && line.isUp()) {
-                return line;
-            }
-        }
-        return busy != null && busy.isUp() ? busy : null;
+        return nextInTurn(leader);
     }
 
     /**
@@ -185,8 +179,7 @@ final class Nodes {
     }
 
     /** Returns the connection to this node, opened if there is none; null if there are too many. */
-    private @Nullable NodeConnection line(WireEndpoint endpoint) {
-        adding.lock();
+    private synchronized @Nullable NodeConnection line(WireEndpoint endpoint) {
         try {
             for (NodeConnection line : lines) {
                 if (line.endpoint().equals(endpoint)) {
@@ -202,8 +195,6 @@ final class Nodes {
         } catch (WireException closed) {
             LOG.debug("no connection to {}: {}", endpoint, closed.getMessage());
             return null;
-        } finally {
-            adding.unlock();
         }
     }
 

@@ -92,12 +92,10 @@ public final class RemoteGroup implements GroupChannel {
         this(host, config, lines, false, Risks.NONE);
     }
 
-    /** Creates one for a client with sessions, which checks on every connection that its group is still the same. */
-    public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines) {
-        return forSessions(host, config, lines, Risks.NONE);
-    }
-
-    /** Like {@link #forSessions(Host, RemoteGroupConfig, Lines)}, and adds a change of the group to these risks. */
+    /**
+     * Creates one for a client with sessions, which checks on every connection that its group is still the same, and adds a
+     * change to these risks.
+     */
     public static RemoteGroup forSessions(Host host, RemoteGroupConfig config, Lines lines, Risks risks) {
         return new RemoteGroup(host, config, lines, true, risks);
     }

@@ -130,15 +130,11 @@ public final class LedgerIncidents implements Incidents {
     }
 
     private static String refusalIn(Result result) {
-        if (result instanceof Result.Refused refused) {
-            return refused.why();
-        }
-        if (result instanceof Result.Done
-                || result instanceof Result.Decided
-                || result instanceof Result.NotApplicable) {
-            return "";
-        }
-        throw new GroupException(Knowledge.UNKNOWN, "unexpected answer of the ledger: " + result);
+        return switch (result) {
+            case Result.Refused refused -> refused.why();
+            case Result.Done _, Result.Decided _, Result.NotApplicable _ -> "";
+            default -> throw new GroupException(Knowledge.UNKNOWN, "unexpected answer of the ledger: " + result);
+        };
     }
 
     /** The ledger's refusals name commands. It cannot change these texts, because its audit log stores them. */

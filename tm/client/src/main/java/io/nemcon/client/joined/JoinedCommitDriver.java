@@ -26,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,9 +51,8 @@ final class JoinedCommitDriver implements Terminator {
     private final JoinedLocks locks;
     private final TransactionContext context;
     private final LoggedJoin loggedJoin;
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /** Keeps threads from entering the transaction while idle connections are given back. Taken before the lock. */
+    /** Keeps threads from entering the transaction while idle connections are given back. Taken before the monitor. */
     private final HostLock entryLock;
 
     private volatile @Nullable BranchCalls branchCalls;
@@ -65,7 +63,7 @@ final class JoinedCommitDriver implements Terminator {
      */
     private final CompletableFuture<Void> concurrentRollbackDone = new CompletableFuture<>();
 
-    /** The number of threads working in the transaction. Guarded by the lock, like the fields below. */
+    /** The number of threads working in the transaction. Guarded by this, like the fields below. */
     private int activeThreadCount;
 
     private boolean voteRequested;
@@ -123,17 +121,19 @@ final class JoinedCommitDriver implements Terminator {
      */
     boolean tryEnterTransaction() {
         entryLock.lock();
-        lock.lock();
         try {
-            boolean open = isProtocolActive() && !voteRequested && !rollbackRequested && outcome == null;
-            if (open) {
-                activeThreadCount++;
-            }
-            return open;
+            return enterIfOpen();
         } finally {
-            lock.unlock();
             entryLock.unlock();
         }
+    }
+
+    private synchronized boolean enterIfOpen() {
+        boolean open = isProtocolActive() && !voteRequested && !rollbackRequested && outcome == null;
+        if (open) {
+            activeThreadCount++;
+        }
+        return open;
     }
 
     @Override
@@ -148,13 +148,8 @@ final class JoinedCommitDriver implements Terminator {
         }
     }
 
-    private boolean isOnlyThread() {
-        lock.lock();
-        try {
-            return activeThreadCount == 1;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean isOnlyThread() {
+        return activeThreadCount == 1;
     }
 
     private boolean isProtocolActive() {
@@ -168,9 +163,9 @@ final class JoinedCommitDriver implements Terminator {
         try {
             releaseIdleConnections();
         } finally {
-            lock.lock();
-            activeThreadCount--;
-            lock.unlock();
+            synchronized (this) {
+                activeThreadCount--;
+            }
             entryLock.unlock();
         }
         scheduleNextStep();
@@ -178,24 +173,18 @@ final class JoinedCommitDriver implements Terminator {
 
     /** Handles the coordinator's request for the vote, which may be a repetition. */
     void onVoteRequested() {
-        lock.lock();
-        try {
+        synchronized (this) {
             voteRequested = true;
-        } finally {
-            lock.unlock();
         }
         scheduleNextStep();
     }
 
     /** Handles the outcome from the coordinator: COMMITTED, ABORTED or FORGOTTEN. */
     void onOutcome(Outcome decided) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (outcome == null) {
                 outcome = decided;
             }
-        } finally {
-            lock.unlock();
         }
         if (decided == Outcome.ABORTED && transaction.lifecycle().markRollbackOnly(alreadyDecidedCause(decided))) {
             rollBackIfInBeforeCompletion();
@@ -224,11 +213,8 @@ final class JoinedCommitDriver implements Terminator {
         if (!transaction.lifecycle().markRollbackOnly(reason)) {
             return false;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             rollbackRequested = true;
-        } finally {
-            lock.unlock();
         }
         rollBackIfInBeforeCompletion();
         scheduleNextStep();
@@ -245,12 +231,9 @@ final class JoinedCommitDriver implements Terminator {
 
     private void scheduleNextStep() {
         Runnable next;
-        lock.lock();
-        try {
+        synchronized (this) {
             next = stepRunning || completed ? null : chooseNextStep();
             stepRunning |= next != null;
-        } finally {
-            lock.unlock();
         }
         if (next != null && !joinedTransactions.tryExecute(() -> runStep(next))) {
             markStepFinished(); // No thread is free, so the next tick tries again.
@@ -295,13 +278,8 @@ final class JoinedCommitDriver implements Terminator {
         scheduleNextStep();
     }
 
-    private void markStepFinished() {
-        lock.lock();
-        try {
-            stepRunning = false;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void markStepFinished() {
+        stepRunning = false;
     }
 
     private void prepareAndVote() {
@@ -398,11 +376,8 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     private void sendVote() {
-        lock.lock();
-        try {
+        synchronized (this) {
             voteRequested = false;
-        } finally {
-            lock.unlock();
         }
         JoinedVote vote = protocol.vote();
         joinedTransactions.sendVote(
@@ -440,11 +415,8 @@ final class JoinedCommitDriver implements Terminator {
      * prepared branches are left to the recovery agents.
      */
     private void onUnexpectedFailure() {
-        lock.lock();
-        try {
+        synchronized (this) {
             failed = true;
-        } finally {
-            lock.unlock();
         }
         releaseBranches();
     }
@@ -458,11 +430,8 @@ final class JoinedCommitDriver implements Terminator {
     }
 
     private void completeAndUnregister(Outcome decided) {
-        lock.lock();
-        try {
+        synchronized (this) {
             completed = true;
-        } finally {
-            lock.unlock();
         }
         try {
             releaseAndRunAfterCompletion(decided);
@@ -506,13 +475,8 @@ final class JoinedCommitDriver implements Terminator {
                 : Told.COMMITTED;
     }
 
-    private @Nullable Outcome knownOutcome() {
-        lock.lock();
-        try {
-            return outcome;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized @Nullable Outcome knownOutcome() {
+        return outcome;
     }
 
     /** Always throws, because only the process that began a transaction may commit it. */

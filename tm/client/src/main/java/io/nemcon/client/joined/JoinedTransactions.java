@@ -7,6 +7,7 @@ import io.nemcon.client.session.JoinRequests;
 import io.nemcon.client.session.JoinedListener;
 import io.nemcon.client.transaction.Environment;
 import io.nemcon.client.transaction.GlobalTransaction;
+import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.client.transaction.RollbackCause;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,15 +51,9 @@ public final class JoinedTransactions implements JoinedListener, AutoCloseable {
     private final Map<Gtrid, JoinedCommitDriver> drivers = new ConcurrentHashMap<>();
 
     private final AtomicBoolean pollInProgress = new AtomicBoolean();
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /**
-     * The threads that prepare and commit joined transactions. Created on first use, because most processes never join
-     * one. Guarded by the lock.
-     */
-    private Host.@Nullable Workforce pool;
-
-    private boolean closed;
+    /** The threads that prepare and commit joined transactions. */
+    private final Host.Workforce pool;
 
     private final AtomicBoolean draining = new AtomicBoolean();
 
@@ -69,7 +63,9 @@ public final class JoinedTransactions implements JoinedListener, AutoCloseable {
     public JoinedTransactions(Environment environment) {
         this.environment = environment;
         this.requests = environment.sessions().joinRequests();
-        requests.onNews(this);
+        JtaConfig config = environment.config();
+        this.pool = environment.host().workforce("nemcon-joined-" + config.name(), config.threadsMax(), WAITING_MAX);
+        environment.sessions().notifications().tellJoined(this);
     }
 
     /**
@@ -268,26 +264,7 @@ public final class JoinedTransactions implements JoinedListener, AutoCloseable {
 
     /** Runs the task on a pool thread. Returns false if the pool's queue is full or the pool is closed. */
     boolean tryExecute(Runnable task) {
-        Host.Workforce workers;
-        lock.lock();
-        try {
-            if (closed) {
-                return false;
-            }
-            workers = pool;
-            if (workers == null) {
-                workers = environment
-                        .host()
-                        .workforce(
-                                "nemcon-joined-" + environment.config().name(),
-                                environment.config().threadsMax(),
-                                WAITING_MAX);
-                pool = workers;
-            }
-        } finally {
-            lock.unlock();
-        }
-        return workers.execute(task);
+        return pool.execute(task);
     }
 
     /**
@@ -307,14 +284,6 @@ public final class JoinedTransactions implements JoinedListener, AutoCloseable {
      */
     @Override
     public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            if (pool != null) {
-                pool.close();
-            }
-        } finally {
-            lock.unlock();
-        }
+        pool.close();
     }
 }

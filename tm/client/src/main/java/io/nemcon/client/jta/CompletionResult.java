@@ -66,8 +66,12 @@ record CompletionResult(Gtrid gtrid, Told result, @Nullable Throwable cause) {
     }
 
     private SystemException wrapInSystemException(Exception heuristic) {
-        SystemException exception = new SystemException(message());
-        exception.initCause(withCause(heuristic));
+        return systemException(message(), withCause(heuristic));
+    }
+
+    static SystemException systemException(@Nullable String message, Throwable cause) {
+        SystemException exception = new SystemException(message);
+        exception.initCause(cause);
         return exception;
     }
 }

@@ -3,7 +3,9 @@ package io.nemcon.client.jta;
 import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.transaction.GlobalTransaction;
 import io.nemcon.client.transaction.Lifecycle;
+import io.nemcon.client.transaction.Lifecycle.CompletionClaim;
 import io.nemcon.client.transaction.RollbackCause;
+import io.nemcon.client.transaction.Terminator;
 import io.nemcon.core.commit.Told;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Reason;
@@ -15,6 +17,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.function.Function;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -68,17 +71,7 @@ public class NemconTransaction implements Transaction {
             throws RollbackException, HeuristicMixedException, HeuristicRollbackException, SystemException {
         requireBegunHere("commit");
         transaction.calls().awaitChecks(true);
-        switch (lifecycle.claimCommit()) {
-            case GRANTED -> deliverResult(transaction.terminator().commit()).throwUnlessCommitted();
-            case COMPLETED_CONCURRENTLY ->
-                deliverResult(lifecycle.requireResult()).throwUnlessCommitted();
-            case ALREADY_COMPLETED -> {
-                if (lifecycle.isResultDelivered()) {
-                    throw alreadyCompletedException();
-                }
-                deliverResult(lifecycle.requireResult()).throwUnlessCommitted();
-            }
-        }
+        resultOf(lifecycle.claimCommit(), Terminator::commit).throwUnlessCommitted();
     }
 
     @Override
@@ -86,18 +79,8 @@ public class NemconTransaction implements Transaction {
         requireBegunHere("rollback");
         transaction.calls().awaitChecks(false);
         RollbackCause cause = new RollbackCause(Reason.APPLICATION, "it was rolled back by the application");
-        switch (lifecycle.claimRollback(cause)) {
-            case GRANTED ->
-                deliverResult(transaction.terminator().rollback(cause)).throwUnlessRolledBack();
-            case COMPLETED_CONCURRENTLY ->
-                deliverResult(lifecycle.requireResult()).throwUnlessRolledBack();
-            case ALREADY_COMPLETED -> {
-                if (lifecycle.isResultDelivered()) {
-                    throw alreadyCompletedException();
-                }
-                deliverResult(lifecycle.requireResult()).throwUnlessRolledBack();
-            }
-        }
+        resultOf(lifecycle.claimRollback(cause), terminator -> terminator.rollback(cause))
+                .throwUnlessRolledBack();
     }
 
     private void requireBegunHere(String operation) {
@@ -113,7 +96,14 @@ public class NemconTransaction implements Transaction {
                 + lifecycle.requireResult().kind() + "; end a transaction only once, where it was begun");
     }
 
-    private CompletionResult deliverResult(Told result) {
+    /** Completes the transaction if the claim was granted, and otherwise takes the result of the thread that did. */
+    private CompletionResult resultOf(CompletionClaim claim, Function<Terminator, Told> completion) {
+        if (claim == CompletionClaim.ALREADY_COMPLETED && lifecycle.isResultDelivered()) {
+            throw alreadyCompletedException();
+        }
+        Told result = claim == CompletionClaim.GRANTED
+                ? completion.apply(transaction.terminator())
+                : lifecycle.requireResult();
         lifecycle.markResultDelivered();
         return new CompletionResult(gtrid(), result, transaction.terminator().failureCause());
     }

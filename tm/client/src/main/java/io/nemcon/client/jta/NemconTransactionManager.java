@@ -1,5 +1,7 @@
 package io.nemcon.client.jta;
 
+import static io.nemcon.client.jta.CompletionResult.systemException;
+
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.commit.LocalTerminator;
 import io.nemcon.client.context.Propagation;
@@ -11,7 +13,6 @@ import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.client.risk.RiskRefusedException;
-import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionException;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.session.TransactionSlot;
@@ -53,30 +54,14 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     private final Sessions sessions;
     private final JtaConfig config;
     private final Workers workers;
-    private final ThreadTransactions threadTransactions = new ThreadTransactions();
+    private final ThreadTransactions threadTransactions;
     private final Environment environment;
     private final JoinedTransactions joinedTransactions;
     private final ThreadPropagation propagation;
     private final WaitReporter lockWaitReporter;
 
     /**
-     * Creates a transaction manager without metrics.
-     *
      * @param threadLocks the distributed locks that threads hold, on which their commits depend
-     */
-    public NemconTransactionManager(Host host, Sessions sessions, ThreadHolds threadLocks, JtaConfig config) {
-        this(host, sessions, threadLocks, config, MetricSink.NONE);
-    }
-
-    /** Creates a transaction manager that reports measurements of its transactions to {@code metrics}. */
-    public NemconTransactionManager(
-            Host host, Sessions sessions, ThreadHolds threadLocks, JtaConfig config, MetricSink metrics) {
-        this(host, sessions, threadLocks, config, metrics, Duration.ZERO, false);
-    }
-
-    /**
-     * Creates a transaction manager.
-     *
      * @param closeTimeout how long {@link Propagation#drain} waits
      * @param inMemory whether the coordinator's state is only in memory, as in an application's tests
      */
@@ -87,24 +72,12 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
             JtaConfig config,
             MetricSink metrics,
             Duration closeTimeout,
-            boolean inMemory) {
-        this(host, sessions, threadLocks, config, metrics, closeTimeout, inMemory, Risks.NONE);
-    }
-
-    /** Creates a transaction manager that adds what it finds to a client's risks. */
-    public NemconTransactionManager(
-            Host host,
-            Sessions sessions,
-            ThreadHolds threadLocks,
-            JtaConfig config,
-            MetricSink metrics,
-            Duration closeTimeout,
             boolean inMemory,
-            Risks clientRisks) {
-        RiskRegistry risks = RiskRegistry.of(clientRisks);
+            RiskRegistry risks) {
         this.host = host;
         this.sessions = sessions;
         this.config = config;
+        this.threadTransactions = new ThreadTransactions(threadLocks);
         this.workers = new Workers(host, config, this::needsTimerTicks, this::tick);
         MissingRecoveryAgentWarning missingAgentWarning = new MissingRecoveryAgentWarning(sessions, workers, risks);
         this.environment = new Environment(
@@ -123,9 +96,6 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         this.joinedTransactions = new JoinedTransactions(environment);
         this.propagation = new ThreadPropagation(environment, joinedTransactions, closeTimeout);
         this.lockWaitReporter = new WaitReporter(environment, this::forEachOpenTransaction);
-        if (config.lastResourceCommit()) {
-            sessions.deciders().find();
-        }
     }
 
     private boolean needsTimerTicks() {
@@ -179,9 +149,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
         // A transaction that a database decides needs no session, so the loss of that would not stop it.
         Risk changedGroup = environment.risks().refused(RiskKind.CHANGED_GROUP, "");
         if (changedGroup != null) {
-            SystemException exception = new SystemException(changedGroup.message());
-            exception.initCause(new RiskRefusedException(changedGroup));
-            throw exception;
+            throw systemException(changedGroup.message(), new RiskRefusedException(changedGroup));
         }
         environment.risks().log().onTransactionBegun();
         int seconds = threadTransactions.timeoutSeconds();
@@ -194,9 +162,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
             threadTransactions.setCurrent(begun);
             threadTransactions.guards().applyTo(begun);
         } catch (SessionException refused) {
-            SystemException exception = new SystemException(refused.getMessage());
-            exception.initCause(refused);
-            throw exception;
+            throw systemException(refused.getMessage(), refused);
         }
     }
 
@@ -285,15 +251,11 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     GlobalTransaction requireTransaction(String purpose) {
         GlobalTransaction current = threadTransactions.current();
         if (current == null) {
-            throw noTransactionException("to " + purpose);
+            throw new IllegalStateException("the thread has no transaction to " + purpose
+                    + ": none was begun on it, or it was ended already. To move a transaction between threads, call"
+                    + " suspend() on the old thread and resume() on the new one");
         }
         return current;
-    }
-
-    static IllegalStateException noTransactionException(String purpose) {
-        return new IllegalStateException("the thread has no transaction " + purpose
-                + ": none was begun on it, or it was ended already. To move a transaction between threads, call"
-                + " suspend() on the old thread and resume() on the new one");
     }
 
     /** See {@link OuterTransactions}. */
@@ -313,7 +275,7 @@ public final class NemconTransactionManager implements TransactionManager, AutoC
     }
 
     public SynchronizationRegistry synchronizationRegistry() {
-        return new SynchronizationRegistry(threadTransactions);
+        return new SynchronizationRegistry(this);
     }
 
     public Enlister enlister() {

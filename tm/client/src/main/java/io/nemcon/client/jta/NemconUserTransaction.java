@@ -5,7 +5,6 @@ import io.nemcon.client.lock.Held;
 import io.nemcon.client.lock.HeldClaim;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.client.lock.LockingTransaction;
-import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.transaction.GlobalTransaction;
 import io.nemcon.core.id.LockName;
 import io.nemcon.core.protocol.LockWant;
@@ -29,14 +28,6 @@ public final class NemconUserTransaction implements LockingTransaction {
 
     NemconUserTransaction(NemconTransactionManager manager) {
         this.manager = manager;
-    }
-
-    /**
-     * Makes locks that a thread unlocks during a transaction stay held until that transaction completes. Called once,
-     * before the first transaction.
-     */
-    public void deferUnlocksUntilCompletion(ThreadHolds holds) {
-        manager.threadTransactions().deferUnlocksUntilCompletion(holds);
     }
 
     @Override

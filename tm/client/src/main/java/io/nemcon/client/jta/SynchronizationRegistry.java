@@ -2,8 +2,6 @@ package io.nemcon.client.jta;
 
 import io.nemcon.client.transaction.GlobalTransaction;
 import io.nemcon.client.transaction.RollbackCause;
-import io.nemcon.client.transaction.ThreadTransactions;
-import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Objects;
@@ -15,29 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SynchronizationRegistry implements TransactionSynchronizationRegistry {
 
-    private final ThreadTransactions threadTransactions;
+    private final NemconTransactionManager manager;
 
-    SynchronizationRegistry(ThreadTransactions threadTransactions) {
-        this.threadTransactions = threadTransactions;
+    SynchronizationRegistry(NemconTransactionManager manager) {
+        this.manager = manager;
     }
 
     @Override
     public @Nullable Object getTransactionKey() {
-        GlobalTransaction current = threadTransactions.current();
+        GlobalTransaction current = manager.threadTransactions().current();
         return current == null ? null : current.gtrid();
     }
 
     @Override
     public int getTransactionStatus() {
-        GlobalTransaction current = threadTransactions.current();
-        return current == null
-                ? Status.STATUS_NO_TRANSACTION
-                : current.lifecycle().status();
+        return manager.getStatus();
     }
 
     @Override
     public void putResource(Object key, @Nullable Object value) {
-        GlobalTransaction current = requireTransaction("to put a value into");
+        GlobalTransaction current = manager.requireTransaction("put a value into");
         if (!current.values().put(Objects.requireNonNull(key, "key"), value)) {
             throw valuesClearedException(current);
         }
@@ -45,7 +40,7 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public @Nullable Object getResource(Object key) {
-        GlobalTransaction current = requireTransaction("to get a value from");
+        GlobalTransaction current = manager.requireTransaction("get a value from");
         Objects.requireNonNull(key, "key");
         if (current.values().isCleared()) {
             throw valuesClearedException(current);
@@ -61,7 +56,7 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public void registerInterposedSynchronization(Synchronization synchronization) {
-        GlobalTransaction current = requireTransaction("to register a synchronization with");
+        GlobalTransaction current = manager.requireTransaction("register a synchronization with");
         Objects.requireNonNull(synchronization, "synchronization");
         current.lifecycle().requireOpen("a synchronization can't be registered"); // It may be marked for rollback.
         current.synchronizations().add(synchronization, true);
@@ -69,19 +64,11 @@ public final class SynchronizationRegistry implements TransactionSynchronization
 
     @Override
     public void setRollbackOnly() {
-        requireTransaction("to mark for rollback").setRollbackOnly();
+        manager.requireTransaction("mark for rollback").setRollbackOnly();
     }
 
     @Override
     public boolean getRollbackOnly() {
-        return requireTransaction("to check for rollback-only").lifecycle().isRollingBack();
-    }
-
-    private GlobalTransaction requireTransaction(String purpose) {
-        GlobalTransaction current = threadTransactions.current();
-        if (current == null) {
-            throw NemconTransactionManager.noTransactionException(purpose);
-        }
-        return current;
+        return manager.requireTransaction("check for rollback-only").lifecycle().isRollingBack();
     }
 }

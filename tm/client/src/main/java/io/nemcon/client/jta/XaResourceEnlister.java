@@ -1,9 +1,9 @@
 package io.nemcon.client.jta;
 
+import static io.nemcon.client.jta.CompletionResult.systemException;
+
 import io.nemcon.client.branch.Enlister.BranchContext;
-import io.nemcon.client.branch.NamedXa;
 import io.nemcon.client.branch.NamedXaResource;
-import io.nemcon.client.branch.OnePhaseOnly;
 import io.nemcon.client.transaction.BranchList;
 import io.nemcon.client.transaction.Enlistment;
 import io.nemcon.client.transaction.Environment;
@@ -111,7 +111,9 @@ final class XaResourceEnlister {
 
     private void startBranch(XAResource resource, ResourceName name, BranchContext context)
             throws XAException, SQLException {
-        checkRecoveryAgent(resource, name);
+        if (!XaBranch.isOnePhaseOnly(resource)) { // A resource that cannot prepare leaves nothing in doubt.
+            missingAgentWarning.beforeEnlistment(name, resource);
+        }
         @Nullable XAException[] thrown = new XAException[1];
         try {
             branches.enlist(
@@ -138,13 +140,6 @@ final class XaResourceEnlister {
                 throw thrown[0];
             }
             throw refused;
-        }
-    }
-
-    /** A resource that cannot prepare leaves nothing in doubt. */
-    private void checkRecoveryAgent(XAResource resource, ResourceName name) {
-        if (!(resource instanceof OnePhaseOnly || (resource instanceof NamedXa named && named.onePhaseOnly()))) {
-            missingAgentWarning.beforeEnlistment(name, resource);
         }
     }
 
@@ -212,12 +207,6 @@ final class XaResourceEnlister {
 
     private static XaBranch branchOf(Enlistment enlistment) {
         return (XaBranch) enlistment.branch();
-    }
-
-    private static SystemException systemException(String message, Throwable cause) {
-        SystemException exception = new SystemException(message);
-        exception.initCause(cause);
-        return exception;
     }
 
     private static ResourceName nameOf(XAResource resource) {

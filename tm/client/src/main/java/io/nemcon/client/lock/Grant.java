@@ -1,7 +1,6 @@
 package io.nemcon.client.lock;
 
 import io.nemcon.client.session.LockClaim;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A granted claim, and what needs it: its owner, until it is given back, each transaction that was open under it, and the minimum time of a {@link TimedLock}.
@@ -10,9 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Grant {
 
     private final LockClaim claim;
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /** Guarded by the lock, like the next one. */
+    /** Guarded by this, like the next one. */
     private boolean owned = true;
 
     private int retainers;
@@ -26,21 +24,13 @@ final class Grant {
     }
 
     /** Keeps the claim, for a transaction or a minimum time, until {@link #releaseRetained}. */
-    void retain() {
-        lock.lock();
-        try {
-            retainers++;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void retain() {
+        retainers++;
     }
 
     void releaseRetained() {
-        lock.lock();
-        try {
+        synchronized (this) {
             retainers--;
-        } finally {
-            lock.unlock();
         }
         releaseIfUnneeded();
     }
@@ -49,11 +39,8 @@ final class Grant {
     void giveBack() {
         claim.onLost(() -> {});
         claim.onAskedBack(() -> {});
-        lock.lock();
-        try {
+        synchronized (this) {
             owned = false;
-        } finally {
-            lock.unlock();
         }
         releaseIfUnneeded();
     }
@@ -61,26 +48,18 @@ final class Grant {
     /**
      * Gives it an owner again while a transaction still keeps it. False if it has an owner, or is not held any more.
      */
-    boolean takeBack() {
-        lock.lock();
-        try {
-            if (owned || retainers == 0 || !claim.isHeld()) {
-                return false;
-            }
-            owned = true;
-            return true;
-        } finally {
-            lock.unlock();
+    synchronized boolean takeBack() {
+        if (owned || retainers == 0 || !claim.isHeld()) {
+            return false;
         }
+        owned = true;
+        return true;
     }
 
     private void releaseIfUnneeded() {
         boolean unneeded;
-        lock.lock();
-        try {
+        synchronized (this) {
             unneeded = !owned && retainers == 0;
-        } finally {
-            lock.unlock();
         }
         if (unneeded) {
             claim.release();

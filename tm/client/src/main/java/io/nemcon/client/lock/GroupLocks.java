@@ -66,20 +66,10 @@ public final class GroupLocks implements Locks, AutoCloseable {
 
     @Override
     public ReadWriteLock readWriteLock(String name) {
-        DistributedLock reading = shared(name);
-        DistributedLock writing = lock(name);
-        return new ReadWriteLock() {
-            @Override
-            public Lock readLock() {
-                return reading;
-            }
-
-            @Override
-            public Lock writeLock() {
-                return writing;
-            }
-        };
+        return new LockPair(shared(name), lock(name));
     }
+
+    private record LockPair(Lock readLock, Lock writeLock) implements ReadWriteLock {}
 
     @Override
     public DistributedSemaphore semaphore(String name, int permits) {

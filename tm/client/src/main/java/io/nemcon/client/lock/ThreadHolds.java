@@ -35,10 +35,6 @@ public final class ThreadHolds {
         /** Whether the holder has read the fencing token or the lock's validity, to protect its writes by that. */
         boolean holderChecks;
 
-        Hold(Grant grant) {
-            this(grant, false);
-        }
-
         Hold(Grant grant, boolean timed) {
             this.timed = timed;
             this.grant = grant;

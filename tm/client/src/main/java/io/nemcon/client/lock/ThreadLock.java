@@ -83,7 +83,7 @@ final class ThreadLock implements DistributedLock {
         }
         Grant kept = holds.takeBack(claim -> claim.acquire().wants().equals(wants));
         if (kept != null) {
-            holds.add(wants, new Hold(kept));
+            holds.add(wants, new Hold(kept, false));
             return true;
         }
         holds.checkBeforeThreadLock(wants);
@@ -96,7 +96,7 @@ final class ThreadLock implements DistributedLock {
             return false;
         }
         holds.granted(claim);
-        holds.add(wants, new Hold(new Grant(claim)));
+        holds.add(wants, new Hold(new Grant(claim), false));
         return true;
     }
 

@@ -71,7 +71,7 @@ public final class GroupRegistry implements Registry, AutoCloseable {
         this.places = new PlaceCheck(means, own.values());
         this.looking = new NeededTimer(means.timer(), LOOK_NS, () -> !own.isEmpty(), this::tick);
         this.listenerThreads = host.sharedWorkforce("nemcon-listener", LISTENER_THREADS_MAX, LISTENERS_WAITING_MAX);
-        sessions.onReplaced(this::lookAtOwn);
+        sessions.notifications().tellReplaced(this::lookAtOwn);
     }
 
     @Override

@@ -4,9 +4,8 @@ import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.RegistryAnswer;
 import io.nemcon.core.protocol.RegistryQuery;
 import java.lang.ref.SoftReference;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,27 +19,22 @@ final class KnownInstances {
     /** Shortest list that is cached. A shorter one is sent as fast as the confirmation. */
     private static final int WORTH_KEEPING = 50;
 
-    private final Map<ServiceName, SoftReference<RegistryAnswer.Instances>> answers =
-            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+    /** In the order of their use. Guarded by this. */
+    private final SequencedMap<ServiceName, SoftReference<RegistryAnswer.Instances>> answers =
+            new LinkedHashMap<>(16, 0.75f, true);
 
-                private static final long serialVersionUID = 1L;
-
-                @Override
-                protected boolean removeEldestEntry(
-                        Map.Entry<ServiceName, SoftReference<RegistryAnswer.Instances>> eldest) {
-                    return size() > SERVICES_MAX;
-                }
-            });
-
-    RegistryAnswer.@Nullable Instances of(ServiceName service) {
+    synchronized RegistryAnswer.@Nullable Instances of(ServiceName service) {
         SoftReference<RegistryAnswer.Instances> kept = answers.get(service);
         return kept == null ? null : kept.get();
     }
 
     /** Caches the answer, if it has all instances of the service and is long enough. */
-    void learn(ServiceName service, RegistryAnswer.Instances answer) {
+    synchronized void learn(ServiceName service, RegistryAnswer.Instances answer) {
         if (!answer.more() && answer.instances().size() >= WORTH_KEEPING) {
             answers.put(service, new SoftReference<>(answer));
+            if (answers.size() > SERVICES_MAX) {
+                answers.pollFirstEntry();
+            }
         } else {
             answers.remove(service);
         }

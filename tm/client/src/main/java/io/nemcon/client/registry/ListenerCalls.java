@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,6 @@ final class ListenerCalls {
     private final Host.Workforce threads;
     private final ServiceListener listener;
     private final Runnable stateWanted;
-    private final ReentrantLock lock = new ReentrantLock();
 
     /** The whole state, to be told before {@link #waiting}; null if there is none to tell. */
     private @Nullable List<RegisteredInstance> state;
@@ -56,25 +54,20 @@ final class ListenerCalls {
         this.stateWanted = stateWanted;
     }
 
-    void told(boolean fresh, List<Change> changes) {
-        lock.lock();
-        try {
-            if (fresh) {
-                waiting.clear();
-                state = instancesOf(changes);
-                missing = Missing.NOTHING;
-            } else if (missing == Missing.NOTHING && waiting.size() + changes.size() > WAITING_MAX) {
-                waiting.clear();
-                state = null;
-                missing = Missing.STATE;
-            } else if (missing == Missing.NOTHING) {
-                waiting.addAll(changes);
-            }
-            if (!running && !closed && missing != Missing.STATE_ASKED_FOR) {
-                running = threads.execute(this::run); // no thread took it: the next change tries again
-            }
-        } finally {
-            lock.unlock();
+    synchronized void told(boolean fresh, List<Change> changes) {
+        if (fresh) {
+            waiting.clear();
+            state = instancesOf(changes);
+            missing = Missing.NOTHING;
+        } else if (missing == Missing.NOTHING && waiting.size() + changes.size() > WAITING_MAX) {
+            waiting.clear();
+            state = null;
+            missing = Missing.STATE;
+        } else if (missing == Missing.NOTHING) {
+            waiting.addAll(changes);
+        }
+        if (!running && !closed && missing != Missing.STATE_ASKED_FOR) {
+            running = threads.execute(this::run); // no thread took it: the next change tries again
         }
     }
 
@@ -88,13 +81,8 @@ final class ListenerCalls {
         return List.copyOf(instances);
     }
 
-    void close() {
-        lock.lock();
-        try {
-            closed = true;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void close() {
+        closed = true;
     }
 
     private void run() {
@@ -108,27 +96,22 @@ final class ListenerCalls {
         }
     }
 
-    private @Nullable Runnable next() {
-        lock.lock();
-        try {
-            if (closed) {
-                return null;
-            }
-            if (missing == Missing.STATE) {
-                missing = Missing.STATE_ASKED_FOR;
-                return stateWanted;
-            }
-            List<RegisteredInstance> all = state;
-            if (all != null) {
-                state = null;
-                return () -> listener.state(all);
-            }
-            Change change = waiting.poll();
-            running = change != null;
-            return change == null ? null : () -> tell(change);
-        } finally {
-            lock.unlock();
+    private synchronized @Nullable Runnable next() {
+        if (closed) {
+            return null;
         }
+        if (missing == Missing.STATE) {
+            missing = Missing.STATE_ASKED_FOR;
+            return stateWanted;
+        }
+        List<RegisteredInstance> all = state;
+        if (all != null) {
+            state = null;
+            return () -> listener.state(all);
+        }
+        Change change = waiting.poll();
+        running = change != null;
+        return change == null ? null : () -> tell(change);
     }
 
     private void tell(Change change) {

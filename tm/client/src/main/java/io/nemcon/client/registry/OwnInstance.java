@@ -14,12 +14,10 @@ import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +47,7 @@ public final class OwnInstance implements AutoCloseable {
     private final InstanceKey key;
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> over = new CompletableFuture<>();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     private Instance wanted;
     private boolean leaving;
@@ -83,21 +81,15 @@ public final class OwnInstance implements AutoCloseable {
 
     /** Returns the state that the application wants. The group hears of it soon. */
     public Instance instance() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return wanted;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Whether the group has this state, under the current session of this process. */
     public boolean isRegistered() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return !leaving && wanted.equals(told) && sessions.id().equals(toldTo);
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -124,11 +116,8 @@ public final class OwnInstance implements AutoCloseable {
     }
 
     private void want(Instance now) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             wanted = now;
-        } finally {
-            lock.unlock();
         }
         go();
     }
@@ -182,14 +171,11 @@ public final class OwnInstance implements AutoCloseable {
      * it is then registered once more, and the group's refusal says so.
      */
     void belongsTo(SessionId owner) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (told == null || toldTo == null || owner.compareTo(toldTo) <= 0) {
                 return;
             }
             told = null;
-        } finally {
-            lock.unlock();
         }
         go();
     }
@@ -199,11 +185,8 @@ public final class OwnInstance implements AutoCloseable {
      * this one, not even that it ends.
      */
     void replacedHere() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             leaving = true;
-        } finally {
-            lock.unlock();
         }
         if (over.complete(null)) {
             LOG.warn("instance {} was registered again by this process; its earlier registration is closed", key);
@@ -216,11 +199,8 @@ public final class OwnInstance implements AutoCloseable {
     }
 
     private void leave() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             leaving = true;
-        } finally {
-            lock.unlock();
         }
         go();
     }
@@ -229,12 +209,9 @@ public final class OwnInstance implements AutoCloseable {
     void go() {
         SessionId session = sessions.id();
         RegistryCommand word;
-        lock.lock();
-        try {
+        synchronized (lock) {
             word = underWay || isOver() ? null : nextWord(session);
             underWay |= word != null;
-        } finally {
-            lock.unlock();
         }
         if (word != null) {
             send(word).whenComplete((result, failure) -> answered(session, word, result, failure));
@@ -266,8 +243,7 @@ public final class OwnInstance implements AutoCloseable {
     private void answered(
             SessionId session, RegistryCommand word, @Nullable Result result, @Nullable Throwable failure) {
         long againMs = 0;
-        lock.lock();
-        try {
+        synchronized (lock) {
             underWay = false;
             if (result instanceof Result.Done) {
                 done(session, word);
@@ -279,8 +255,6 @@ public final class OwnInstance implements AutoCloseable {
                 told = null; // its session has ended, it has expired, or a later word overtook this one
                 againMs = result instanceof Result.NotApplicable ? 0 : failed(failure);
             }
-        } finally {
-            lock.unlock();
         }
         if (againMs > 0 || !(result instanceof Result.Done)) {
             timer.schedule(this::go, TimeUnit.MILLISECONDS.toNanos(againMs));
@@ -327,11 +301,8 @@ public final class OwnInstance implements AutoCloseable {
     }
 
     private long failed(@Nullable Throwable failure) {
-        Throwable bare =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (bare instanceof GroupException known && known.knowledge() == GroupException.Knowledge.REFUSED) {
-            return refused(String.valueOf(known.getMessage()));
-        }
-        return backoff.nextMillis();
+        return Sessions.isRefusal(failure)
+                ? refused(String.valueOf(Sessions.knowledgeOf(failure).getMessage()))
+                : backoff.nextMillis();
     }
 }

@@ -60,17 +60,7 @@ public final class Registration {
 
     /** Sets what tells it apart from the service's other instances. Default: the address. */
     public Registration id(String id) {
-        InstanceKey key = new InstanceKey(instance.key().service(), id);
-        return new Registration(new Instance(
-                key,
-                instance.address(),
-                instance.weight(),
-                instance.zone(),
-                instance.tags(),
-                instance.metadata(),
-                instance.health(),
-                instance.life(),
-                instance.ttlMs()));
+        return with(new InstanceKey(instance.key().service(), id), instance.life(), instance.ttlMs());
     }
 
     /**
@@ -119,17 +109,17 @@ public final class Registration {
      * that registers instances of others.
      */
     public Registration ttl(Duration ttl) {
-        return living(Life.TTL, (int) ttl.toMillis());
+        return with(instance.key(), Life.TTL, (int) ttl.toMillis());
     }
 
     /** Keeps the instance until somebody deregisters it. */
     public Registration persistent() {
-        return living(Life.PERSISTENT, 0);
+        return with(instance.key(), Life.PERSISTENT, 0);
     }
 
-    private Registration living(Life life, int ttlMs) {
+    private Registration with(InstanceKey key, Life life, int ttlMs) {
         return new Registration(new Instance(
-                instance.key(),
+                key,
                 instance.address(),
                 instance.weight(),
                 instance.zone(),

@@ -3,7 +3,6 @@ package io.nemcon.client.session;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand.Admitted;
 import io.nemcon.core.protocol.Result;
-import io.nemcon.node.GroupException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +45,7 @@ final class AdmittedRuns {
             return;
         }
         sessions.request(session, admitted).whenComplete((result, failure) -> {
-            if (failure != null && Sessions.knowledgeOf(failure).knowledge() != GroupException.Knowledge.REFUSED) {
+            if (failure != null && !Sessions.isRefusal(failure)) {
                 sessions.later(() -> sendUntilAnswered(session, resource), REPEAT_AFTER_MS);
             }
         });

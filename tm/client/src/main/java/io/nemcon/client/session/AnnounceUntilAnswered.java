@@ -23,7 +23,7 @@ final class AnnounceUntilAnswered {
     private final CompletableFuture<Result> answer = new CompletableFuture<>();
     private final Backoff backoff;
 
-    AnnounceUntilAnswered(Sessions sessions, ClientSession session, LockCommand.Announce command) {
+    private AnnounceUntilAnswered(Sessions sessions, ClientSession session, LockCommand.Announce command) {
         this.sessions = sessions;
         this.session = session;
         this.command = command;
@@ -34,11 +34,13 @@ final class AnnounceUntilAnswered {
      * Completes with the ledger's answer. That is {@link Result.Refused} also if the group's version does not know
      * announcements. Cancel it to stop the repeating.
      */
-    CompletableFuture<Result> answer() {
-        return answer;
+    static CompletableFuture<Result> start(Sessions sessions, ClientSession session, LockCommand.Announce command) {
+        AnnounceUntilAnswered announcement = new AnnounceUntilAnswered(sessions, session, command);
+        announcement.send();
+        return announcement.answer;
     }
 
-    void send() {
+    private void send() {
         if (answer.isDone()) {
             return;
         }

@@ -44,10 +44,6 @@ final class DecideUntilKnown {
 
     private boolean warned;
 
-    DecideUntilKnown(Sessions sessions, ClientSession session, SessionCommand.Decide command) {
-        this(sessions, session, command, null, 0);
-    }
-
     DecideUntilKnown(
             Sessions sessions,
             ClientSession session,

@@ -3,7 +3,6 @@ package io.nemcon.client.session;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.retry.Backoff;
-import io.nemcon.node.GroupException;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -43,9 +42,7 @@ final class DeciderWithdrawal extends NumberWindow.Slot {
         DeciderCommand command = new DeciderCommand.DecidesNoMore(resource);
         sessions.deciders().propose(session.header(this), command).whenComplete((result, failure) -> {
             // A refusal rules the command out only if no earlier copy may be on its way.
-            boolean refused = first
-                    && failure != null
-                    && Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
+            boolean refused = first && Sessions.isRefusal(failure);
             if (failure == null || refused || session.ended()) {
                 session.requests().close(this);
                 over.complete(null);

@@ -13,8 +13,6 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.core.protocol.RequestHeader;
 import io.nemcon.core.protocol.Result;
-import io.nemcon.core.retry.Backoff;
-import io.nemcon.node.GroupException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,16 +35,10 @@ public final class Deciders {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deciders.class);
 
-    /** Pause before a group that refused is asked again: it may have been upgraded. */
-    private static final long REFUSED_MS = 10_000;
-
     /** Pause before a resource is tried again that was refused, or about which nobody answered. */
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int REFUSED_MAX = 1_000;
-
-    /** Time that a group may take to put the newest version of its ledger in force. */
-    private static final long SOON_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Pause before a group is asked again to keep locks that did not: it may have been upgraded. */
     private static final long KEEP_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -70,9 +62,6 @@ public final class Deciders {
 
     private final Map<Key, Refused> refused = new ConcurrentHashMap<>();
     private final Set<ResourceName> loggedAsNotAllowed = ConcurrentHashMap.newKeySet();
-    private final CompletableFuture<Void> found = new CompletableFuture<>();
-    private final Backoff backoff;
-    private volatile boolean known;
 
     /** Whether the group is being asked to keep locks. */
     private final AtomicBoolean keeping = new AtomicBoolean();
@@ -83,7 +72,6 @@ public final class Deciders {
         this.sessions = sessions;
         this.reports = reports(CompletionReportBatcher.Pace.SELDOM, reportsMax);
         this.reportsUnderLocks = reports(CompletionReportBatcher.Pace.SOON, reportsMax);
-        this.backoff = new Backoff(sessions.host()::randomLong, 20, 1_000);
         this.keepAgainNanos = sessions.host().nanoTime();
     }
 
@@ -95,54 +83,6 @@ public final class Deciders {
                 Deciders::inWords,
                 this::answered,
                 (report, isKnown) -> report.told.accept(isKnown));
-    }
-
-    /** Whether the group's ledger knows of databases that decide. Once true, it stays true. */
-    public boolean areKnown() {
-        return known;
-    }
-
-    /**
-     * Finds out whether the ledger knows of databases that decide, and repeats that until it does. Waits for the first
-     * answer.
-     */
-    public void find() {
-        ask();
-        try {
-            sessions.host().await(found, SOON_NANOS);
-        } catch (TimeoutException later) {
-            LOG.info("last resource commit is not used until the group confirms that every node supports it; until then"
-                    + " the group records all commit decisions");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("internal error: an asynchronous task failed unexpectedly", impossible);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void ask() {
-        if (sessions.closing()) {
-            found.complete(null);
-            return;
-        }
-        propose(sessions.succession().current().header(), new DeciderCommand.DecidesIn(List.of()))
-                .whenComplete((result, failure) -> {
-                    boolean isRefused = failure != null
-                            && Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
-                    if (result instanceof Result.Done) {
-                        known = true;
-                    } else {
-                        sessions.later(this::ask, isRefused ? REFUSED_MS : backoff.nextMillis());
-                    }
-                    if (isRefused && !found.isDone()) {
-                        LOG.info(
-                                "last resource commit is not available, so the group records all commit decisions: {}",
-                                Sessions.knowledgeOf(failure).getMessage());
-                    }
-                    if (known || isRefused) {
-                        found.complete(null);
-                    }
-                });
     }
 
     CompletableFuture<Result> propose(RequestHeader header, DeciderCommand where) {

@@ -16,13 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Requests about transactions that other processes began. Thread-safe; futures fail as the channel's do. */
-public final class JoinRequests {
-
-    private final Sessions sessions;
-
-    JoinRequests(Sessions sessions) {
-        this.sessions = sessions;
-    }
+public record JoinRequests(Sessions sessions) {
 
     /** Returns the index of an entry of the group's log that is committed by now. */
     public long committedIndex() {
@@ -65,9 +59,7 @@ public final class JoinRequests {
         if (session == null) {
             return CompletableFuture.completedFuture(new Result.SessionEnded(joined));
         }
-        AnnounceUntilAnswered announcement = new AnnounceUntilAnswered(sessions, session, command);
-        announcement.send();
-        return announcement.answer();
+        return AnnounceUntilAnswered.start(sessions, session, command);
     }
 
     /**
@@ -140,10 +132,5 @@ public final class JoinRequests {
     /** Asks what became of these transactions. */
     public CompletableFuture<Answer> outcomes(List<Gtrid> gtrids) {
         return sessions.group().query(new Query.Outcomes(gtrids));
-    }
-
-    /** Sets the listener for the group's notifications about joined transactions. */
-    public void onNews(JoinedListener listener) {
-        sessions.tellJoined(listener);
     }
 }

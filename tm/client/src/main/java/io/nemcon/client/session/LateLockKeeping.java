@@ -16,22 +16,12 @@ import java.util.concurrent.TimeoutException;
  * is asked whether the locks are still held. If they are, its state is the same as if the promise had come first. Used
  * by one thread.
  */
-final class LateLockKeeping {
+record LateLockKeeping(Sessions sessions, ClientSession session, long untilNanos) {
 
     /** The agents of a process that has just started register within this many pauses. */
     private static final int PAUSES_MAX = 20;
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-    private final Sessions sessions;
-    private final ClientSession session;
-    private final long untilNanos;
-
-    LateLockKeeping(Sessions sessions, ClientSession session, long untilNanos) {
-        this.sessions = sessions;
-        this.session = session;
-        this.untilNanos = untilNanos;
-    }
 
     /** Returns why the locks are not kept, if they are not. The database has to be registered as a last resource. */
     Optional<String> keep(List<ResourceName> resources, List<LockClaim> claims) {

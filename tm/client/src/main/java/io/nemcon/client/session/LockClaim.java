@@ -6,7 +6,6 @@ import io.nemcon.core.protocol.LockCommand;
 import io.nemcon.core.protocol.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,25 +24,21 @@ public final class LockClaim extends NumberWindow.Slot {
     private final CompletableFuture<Result> answer = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
 
-    /** Guards the fields below. Never held while a listener is called. */
-    private final ReentrantLock lock = new ReentrantLock();
-
+    /** Written under this object's monitor, like the next two fields. That is never held while a listener is called. */
     private volatile long token;
+
     private volatile boolean over;
     private volatile boolean givenUp;
+
     private volatile boolean queued;
 
-    /** Guarded by the lock. */
+    /** Guarded by this. */
     private @Nullable Runnable onLost;
 
     private volatile @Nullable Runnable onAskedBack;
 
     /** Measures how long the claim waits; {@link Answered#NOBODY} once it is answered. */
     private final AtomicReference<Answered> measured = new AtomicReference<>(Answered.NOBODY);
-
-    LockClaim(LockClaims claims, ClientSession session, LockCommand.Acquire acquire) {
-        this(claims, session, acquire, acquire);
-    }
 
     /** @param command what is sent: that request itself, or a command that contains it */
     LockClaim(LockClaims claims, ClientSession session, LockCommand.Acquire acquire, LockCommand command) {
@@ -75,12 +70,12 @@ public final class LockClaim extends NumberWindow.Slot {
     }
 
     private static String inWord(Result why) {
-        if (why instanceof Result.LockTaken) {
-            return "taken";
-        } else if (why instanceof Result.LockDeadlock) {
-            return "deadlock";
-        }
-        return why instanceof Result.Refused ? "refused" : "lost";
+        return switch (why) {
+            case Result.LockTaken _ -> "taken";
+            case Result.LockDeadlock _ -> "deadlock";
+            case Result.Refused _ -> "refused";
+            default -> "lost";
+        };
     }
 
     /** Returns the fencing token; 0 before the grant. It stays the same when the claim is lost. */
@@ -103,11 +98,8 @@ public final class LockClaim extends NumberWindow.Slot {
 
     /** Sets the listener that is called once when the claim is lost; at once if it is lost by now. Must not block. */
     public void onLost(Runnable listener) {
-        lock.lock();
-        try {
+        synchronized (this) {
             onLost = listener;
-        } finally {
-            lock.unlock();
         }
         tellIfLost();
     }
@@ -141,12 +133,9 @@ public final class LockClaim extends NumberWindow.Slot {
 
     /** Ends the claim on this side. */
     void giveUp() {
-        lock.lock();
-        try {
+        synchronized (this) {
             givenUp = true;
             over = true;
-        } finally {
-            lock.unlock();
         }
         measure("given up");
     }
@@ -203,16 +192,13 @@ public final class LockClaim extends NumberWindow.Slot {
     }
 
     void granted(long grantedToken) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (over) {
                 return;
             }
             if (token == 0) {
                 token = grantedToken;
             }
-        } finally {
-            lock.unlock();
         }
         measure("granted");
         answer.complete(new Result.LockGranted(grantedToken));
@@ -220,39 +206,27 @@ public final class LockClaim extends NumberWindow.Slot {
 
     /** The claim was not granted, and never will be. */
     void refused(Result why) {
-        end();
-        measure(inWord(why));
-        answer.complete(why);
-    }
-
-    private void end() {
-        lock.lock();
-        try {
+        synchronized (this) {
             over = true;
-        } finally {
-            lock.unlock();
         }
         removed.complete(null);
+        measure(inWord(why));
+        answer.complete(why);
     }
 
     /** The claim is neither held nor waiting any more, though nobody here released it. */
     void lost(Result why) {
-        end();
-        measure(inWord(why));
-        answer.complete(why);
+        refused(why);
         tellIfLost();
     }
 
     private void tellIfLost() {
         Runnable listener = null;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (token != 0 && !isHeld() && !givenUp) {
                 listener = onLost;
                 onLost = null;
             }
-        } finally {
-            lock.unlock();
         }
         if (listener != null) {
             listener.run();

@@ -91,7 +91,7 @@ public final class LockClaims {
     }
 
     LockClaim claim(ClientSession session, LockCommand.Acquire acquire) throws SessionException {
-        return open(new LockClaim(this, session, acquire));
+        return open(new LockClaim(this, session, acquire, acquire));
     }
 
     LockClaim claim(ClientSession session, LockCommand.AcquireJoined command) throws SessionException {
@@ -286,6 +286,14 @@ public final class LockClaims {
         abstract void onResult(Result result);
 
         void onFailure(GroupException failure) {
+            if (failure.knowledge() == GroupException.Knowledge.REFUSED) {
+                onResult(new Result.Refused(String.valueOf(failure.getMessage())));
+            } else if (!claim.isGivenUp()) {
+                repeatLater();
+            }
+        }
+
+        final void repeatLater() {
             sessions.later(this::send, backoff.nextMillis());
         }
 
@@ -306,15 +314,6 @@ public final class LockClaims {
         CompletableFuture<Result> request() {
             return sessions.group()
                     .propose(new Command.FromSession(claim.session().header(claim), claim.command()));
-        }
-
-        @Override
-        void onFailure(GroupException failure) {
-            if (failure.knowledge() == GroupException.Knowledge.REFUSED) {
-                onResult(new Result.Refused(String.valueOf(failure.getMessage())));
-            } else if (!claim.isGivenUp()) {
-                super.onFailure(failure);
-            }
         }
 
         @Override
@@ -355,15 +354,6 @@ public final class LockClaims {
         }
 
         @Override
-        void onFailure(GroupException failure) {
-            if (failure.knowledge() == GroupException.Knowledge.REFUSED) {
-                onResult(new Result.Refused(String.valueOf(failure.getMessage())));
-            } else if (!claim.isGivenUp()) {
-                super.onFailure(failure);
-            }
-        }
-
-        @Override
         void onResult(Result result) {
             onSessionEnded(result);
             answer.complete(result);
@@ -386,6 +376,12 @@ public final class LockClaims {
                     claim.session().header(),
                     new LockCommand.Release(
                             released.stream().map(LockClaim::requestNumber).toList())));
+        }
+
+        /** The claims are given up already, and only an answer ends their release. */
+        @Override
+        void onFailure(GroupException failure) {
+            repeatLater();
         }
 
         @Override

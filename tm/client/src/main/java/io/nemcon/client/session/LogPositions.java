@@ -2,7 +2,6 @@ package io.nemcon.client.session;
 
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.DeciderCommand.Reached;
-import io.nemcon.node.GroupException;
 import io.nemcon.node.host.NeededTimer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +66,6 @@ public final class LogPositions {
 
     /** A group that is still being upgraded refuses the command, and would do so again. */
     private static boolean isOver(@Nullable Throwable failure) {
-        return failure == null || Sessions.knowledgeOf(failure).knowledge() == GroupException.Knowledge.REFUSED;
+        return failure == null || Sessions.isRefusal(failure);
     }
 }

@@ -17,18 +17,7 @@ import java.time.Duration;
 public record SessionConfig(
         SessionKind kind, String name, Duration ttl, Duration requestTimeout, int transactionsMax, int finishedMax) {
 
-    public static final int TRANSACTIONS_MAX = 100_000;
     public static final int FINISHED_MAX = 200_000;
-
-    /** Configuration of an application, with default limits. */
-    public SessionConfig(String name, Duration ttl, Duration requestTimeout) {
-        this(name, ttl, requestTimeout, TRANSACTIONS_MAX, FINISHED_MAX);
-    }
-
-    /** Configuration of an application. */
-    public SessionConfig(String name, Duration ttl, Duration requestTimeout, int transactionsMax, int finishedMax) {
-        this(SessionKind.CLIENT, name, ttl, requestTimeout, transactionsMax, finishedMax);
-    }
 
     /** Interval of heartbeats: five in a TTL, so that four may be lost. */
     long heartbeatMillis() {

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles what the group sends this process unasked. Work that this makes is done off the channel's thread.
- * Thread-safe.
+ * Listeners must not block. Thread-safe.
  */
-final class SessionNotifications implements GroupNews {
+public final class SessionNotifications implements GroupNews {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionNotifications.class);
     private static final int WAITING_MAX = 1_000;
@@ -32,7 +32,7 @@ final class SessionNotifications implements GroupNews {
     private final Sessions sessions;
     private final AtomicInteger waiting = new AtomicInteger();
     private final List<Runnable> replacedListeners = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Consumer<List<ResourceName>> agent;
+    private volatile Consumer<List<ResourceName>> agent = resources -> {};
     private volatile Consumer<List<SessionId>> disconnected = owners -> {};
     private volatile @Nullable JoinedListener joined;
     private volatile Consumer<WaitNotice> waits = notice -> {};
@@ -41,23 +41,26 @@ final class SessionNotifications implements GroupNews {
         this.sessions = sessions;
     }
 
-    void tellAgent(Consumer<List<ResourceName>> listener) {
+    /** Sets the listener that is told at which resources there may be branches to finish. */
+    public void tellAgent(Consumer<List<ResourceName>> listener) {
         agent = listener;
     }
 
-    void tellDisconnected(Consumer<List<SessionId>> listener) {
+    /** Sets the listener that is told which other sessions have lost their connection to the leader. */
+    public void tellDisconnected(Consumer<List<SessionId>> listener) {
         disconnected = listener;
     }
 
-    void tellJoined(JoinedListener listener) {
+    public void tellJoined(JoinedListener listener) {
         joined = listener;
     }
 
-    void tellWaits(Consumer<WaitNotice> listener) {
+    public void tellWaits(Consumer<WaitNotice> listener) {
         waits = listener;
     }
 
-    void tellReplaced(Runnable listener) {
+    /** Adds a listener that is called when the process has a new session, on the heartbeats' thread. */
+    public void tellReplaced(Runnable listener) {
         replacedListeners.add(listener);
     }
 
@@ -68,10 +71,7 @@ final class SessionNotifications implements GroupNews {
 
     @Override
     public void agentWanted(List<ResourceName> resources) {
-        Consumer<List<ResourceName>> listener = agent;
-        if (listener != null) {
-            listener.accept(resources);
-        }
+        agent.accept(resources);
     }
 
     @Override

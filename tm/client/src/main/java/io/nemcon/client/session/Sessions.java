@@ -111,12 +111,8 @@ public final class Sessions implements AutoCloseable {
             sessions.shutDown();
             throw failed;
         }
-        sessions.start();
+        sessions.timer.repeat(sessions.heartbeats::send, TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()));
         return sessions;
-    }
-
-    private void start() {
-        timer.repeat(heartbeats::send, TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()));
     }
 
     /**
@@ -275,23 +271,9 @@ public final class Sessions implements AutoCloseable {
         return new JoinRequests(this);
     }
 
-    void tellJoined(JoinedListener listener) {
-        events.tellJoined(listener);
-    }
-
-    /** Adds a listener that is called when the process has a new session, on the heartbeats' thread. Must not block. */
-    public void onReplaced(Runnable listener) {
-        events.tellReplaced(listener);
-    }
-
-    /** Sets the listener that is told at which resources there may be branches to finish. Must not block. */
-    public void onAgentWanted(Consumer<List<ResourceName>> listener) {
-        events.tellAgent(listener);
-    }
-
-    /** Sets the listener that is told which other sessions have lost their connection to the leader. Must not block. */
-    public void onOwnersDisconnected(Consumer<List<SessionId>> listener) {
-        events.tellDisconnected(listener);
+    /** Returns where listeners for the group's notifications are set. */
+    public SessionNotifications notifications() {
+        return events;
     }
 
     /** Tells each transaction whose timeout has passed. Called by a timer. */
@@ -322,11 +304,6 @@ public final class Sessions implements AutoCloseable {
     /** Reports the transactions that wait. Completes on a thread that must not block. */
     public CompletableFuture<WaitNotice> reportWaits(WaitReport report) {
         return group.reportWaits(report);
-    }
-
-    /** Sets the listener for the leader's notices about waits. Must not block. */
-    public void onWaitsWanted(Consumer<WaitNotice> listener) {
-        events.tellWaits(listener);
     }
 
     /** Whether a request has failed because the group refused it, so that repeating it does not help. */
@@ -464,7 +441,7 @@ public final class Sessions implements AutoCloseable {
     /**
      * Returns the {@link GroupException} of a failed future, without the wrapping that dependent futures put around it.
      */
-    static GroupException knowledgeOf(@Nullable Throwable failure) {
+    public static GroupException knowledgeOf(@Nullable Throwable failure) {
         Throwable bare =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return bare instanceof GroupException known

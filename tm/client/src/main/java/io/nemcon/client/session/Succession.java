@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +29,7 @@ final class Succession {
     /** The current session, and earlier ones with transactions that are still open. */
     private final Map<SessionId, ClientSession> known = new ConcurrentHashMap<>();
 
-    private final ReentrantLock lock = new ReentrantLock();
-
-    /** Guarded by the lock: the opening that is under way, or the one that made the current session. */
+    /** Guarded by this: the opening that is under way, or the one that made the current session. */
     private SessionOpener opener;
 
     private volatile @Nullable ClientSession current;
@@ -148,21 +145,16 @@ final class Succession {
     }
 
     /** Begins to open the next session, unless that is under way or the current one is alive. */
-    private SessionOpener reopen() {
-        lock.lock();
-        try {
-            ClientSession session = current();
-            boolean underWay = !opener.opened().isDone();
-            if (underWay || !session.ended() || sessions.closing()) {
-                return opener;
-            }
-            opener = new SessionOpener(sessions, config, null);
-            SessionOpener begun = opener;
-            sessions.soon(begun::attempt);
-            return begun;
-        } finally {
-            lock.unlock();
+    private synchronized SessionOpener reopen() {
+        ClientSession session = current();
+        boolean underWay = !opener.opened().isDone();
+        if (underWay || !session.ended() || sessions.closing()) {
+            return opener;
         }
+        opener = new SessionOpener(sessions, config, null);
+        SessionOpener begun = opener;
+        sessions.soon(begun::attempt);
+        return begun;
     }
 
     /** Forgets a session that has ended, once its last transaction is closed. */

@@ -162,9 +162,7 @@ public final class TransactionSlot extends NumberWindow.Slot {
      * the group has answered, or until the future is cancelled. Completes on a thread that must not block.
      */
     public CompletableFuture<Result> announce(LockCommand.Announce command) {
-        AnnounceUntilAnswered announcement = new AnnounceUntilAnswered(sessions, session, command);
-        announcement.send();
-        return announcement.answer();
+        return AnnounceUntilAnswered.start(sessions, session, command);
     }
 
     /**
@@ -180,7 +178,7 @@ public final class TransactionSlot extends NumberWindow.Slot {
      * a thread that must not block.
      */
     public CompletableFuture<Result> decide(SessionCommand.Decide command) {
-        return send(new DecideUntilKnown(sessions, session, command));
+        return send(new DecideUntilKnown(sessions, session, command, null, 0));
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.nemcon.client.transaction;
 
 import io.nemcon.client.lock.HeldClaim;
-import io.nemcon.client.lock.LockException;
+import io.nemcon.client.lock.OpenTransaction;
 import io.nemcon.client.risk.Risk;
 import io.nemcon.client.risk.RiskRefusedException;
+import io.nemcon.client.session.LockClaim;
+import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.LockWant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares a transaction's branches for the moment from which it needs a coordinator: when it gets a second resource, a
  * service or a distributed lock. It refuses the resources and locks with which such a commit would be unsafe. Thread-safe.
  */
-public final class Coordination {
+public final class Coordination implements OpenTransaction {
 
     private final GlobalTransaction transaction;
     private final Lifecycle lifecycle;
@@ -80,23 +82,33 @@ public final class Coordination {
         onCoordinated();
     }
 
-    /**
-     * Throws {@link LockException} if the transaction is open, and could not commit under a lock that a thread owns.
-     */
-    void checkMayDependOnThreadLock() {
+    @Override
+    public void checkMayDependOnThreadLock() {
         if (lifecycle.isOpen()) {
             LocalModeLocks.checkBeforeLock(transaction.gtrid(), branches.all());
             onCoordinated();
         }
     }
 
-    /**
-     * Throws {@link LockException} if the transaction is open, and reads from a snapshot that may be older than this
-     * lock.
-     */
-    void checkNoSnapshotBeforeLock(LockWant want) {
+    @Override
+    public void checkReadsAreFresh(LockWant want) {
         if (lifecycle.isOpen()) {
             branches.checkNoSnapshotBeforeLock(List.of(want));
         }
+    }
+
+    @Override
+    public Gtrid gtrid() {
+        return transaction.gtrid();
+    }
+
+    @Override
+    public void onLockRequest(LockClaim claim) {
+        transaction.lockWaits().onLockRequest(claim);
+    }
+
+    @Override
+    public void whenOver(Runnable action) {
+        lifecycle.whenCompleted(action);
     }
 }

@@ -20,6 +20,7 @@ import io.nemcon.node.host.HostLock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -205,9 +206,7 @@ public final class Enlistment {
 
     /** Whether the branch reads from a snapshot, and may miss later commits of other transactions. */
     boolean hasSnapshot() {
-        boolean[] snapshot = new boolean[1];
-        runIfActive(() -> snapshot[0] = branch.hasSnapshot(), "hasSnapshot");
-        return snapshot[0];
+        return askIfActive(branch::hasSnapshot, "hasSnapshot", false);
     }
 
     void onCoordinated() {
@@ -216,16 +215,12 @@ public final class Enlistment {
 
     /** Whether the branch may have written, which is assumed if it can't be asked. */
     boolean hasWritten() {
-        boolean[] written = {true};
-        runIfActive(() -> written[0] = branch.hasWritten(), "hasWritten");
-        return written[0];
+        return askIfActive(branch::hasWritten, "hasWritten", true);
     }
 
     /** See {@link Branch#endIfIdle}. Returns false if the branch's commit or rollback has begun. */
     boolean endIfIdle() {
-        boolean[] ended = new boolean[1];
-        runIfActive(() -> ended[0] = branch.endIfIdle(), "endIfIdle");
-        return ended[0];
+        return askIfActive(branch::endIfIdle, "endIfIdle", false);
     }
 
     /** Suspends the branch, unless its commit or rollback has begun. */
@@ -259,24 +254,19 @@ public final class Enlistment {
         }
     }
 
-    /**
-     * Runs the operation under the call lock. Returns false if the branch's commit or rollback has begun, or if the
-     * operation throws.
-     */
-    private boolean runIfActive(Runnable call, String name) {
-        callLock.lock();
-        try {
-            if (completionStarted) {
-                return false;
-            }
-            call.run();
-            return true;
-        } catch (RuntimeException failure) {
-            LOG.error("{}: {} threw an exception", branch.describe(), name, failure);
-            return false;
-        } finally {
-            callLock.unlock();
-        }
+    /** Like {@link #callOrDefault}, but also returns the fallback once the branch's commit or rollback has begun. */
+    private boolean askIfActive(BooleanSupplier question, String name, boolean fallback) {
+        return callOrDefault(() -> completionStarted ? fallback : question.getAsBoolean(), name, fallback);
+    }
+
+    private void runIfActive(Runnable call, String name) {
+        askIfActive(
+                () -> {
+                    call.run();
+                    return true;
+                },
+                name,
+                false);
     }
 
     /** Releases the branch's connection. Idempotent. */
@@ -375,14 +365,12 @@ public final class Enlistment {
     }
 
     private static String metricLabelOf(Object result) {
-        Object label = "ended";
-        if (result instanceof PrepareAnswer answer) {
-            label = answer.vote() == null ? "unanswered" : answer.vote();
-        } else if (result instanceof OnePhaseEnd onePhase) {
-            label = onePhase.ended() == Ended.UNSETTLED ? "unknown" : onePhase.ended();
-        } else if (result instanceof BranchEnd branch) {
-            label = branch.ended();
-        }
+        Object label = switch (result) {
+            case PrepareAnswer answer -> answer.vote() == null ? "unanswered" : answer.vote();
+            case OnePhaseEnd onePhase -> onePhase.ended() == Ended.UNSETTLED ? "unknown" : onePhase.ended();
+            case BranchEnd end -> end.ended();
+            default -> "ended";
+        };
         return label.toString().toLowerCase(Locale.ROOT);
     }
 }

@@ -24,10 +24,4 @@ public record Environment(
         MetricSink metrics,
         ServiceIdentity identity,
         boolean inMemoryLedger,
-        RiskRegistry risks) {
-
-    /** Whether last resource commit is enabled in the configuration and supported by the coordinator. */
-    boolean isLastResourceCommitAvailable() {
-        return config.lastResourceCommit() && sessions.deciders().areKnown();
-    }
-}
+        RiskRegistry risks) {}

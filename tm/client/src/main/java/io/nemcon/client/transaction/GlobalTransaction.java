@@ -59,7 +59,8 @@ public class GlobalTransaction {
         }
         this.branches = new BranchList(
                 environment.host(),
-                new BranchNumbers(gtrid, joinIndex, !joined && environment.isLastResourceCommitAvailable()),
+                new BranchNumbers(
+                        gtrid, joinIndex, !joined && environment.config().lastResourceCommit()),
                 environment.config().branchesMax(),
                 metrics);
         if (joined) {

@@ -21,21 +21,4 @@ public record JtaConfig(
         int threadsMax,
         int backgroundTransactionsMax,
         boolean lastResourceCommit,
-        boolean embeddedLedger) {
-
-    /** Creates a configuration whose decision log is not on this process's own disk. */
-    public JtaConfig(
-            String name,
-            Duration timeout,
-            int branchesMax,
-            int threadsMax,
-            int backgroundTransactionsMax,
-            boolean lastResourceCommit) {
-        this(name, timeout, branchesMax, threadsMax, backgroundTransactionsMax, lastResourceCommit, false);
-    }
-
-    /** Creates a configuration without last resource commit. */
-    public JtaConfig(String name, Duration timeout, int branchesMax, int threadsMax, int backgroundTransactionsMax) {
-        this(name, timeout, branchesMax, threadsMax, backgroundTransactionsMax, false);
-    }
-}
+        boolean embeddedLedger) {}

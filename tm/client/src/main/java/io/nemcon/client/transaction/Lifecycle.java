@@ -108,10 +108,6 @@ public final class Lifecycle {
         return markRollbackOnly(cause, RollbackMark.BY_TIMEOUT_OR_FAILURE);
     }
 
-    public synchronized boolean markRollbackOnly(RollbackCause cause, RollbackMark mark) {
-        return markRollbackOnlyLocked(cause, mark);
-    }
-
     /**
      * Marks the transaction rollback-only. Does nothing if it is already being rolled back.
      *
@@ -147,8 +143,8 @@ public final class Lifecycle {
                         || rollbackMark == RollbackMark.BY_APPLICATION);
     }
 
-    private boolean markRollbackOnlyLocked(RollbackCause cause, RollbackMark mark) {
-        if (stage != Stage.ACTIVE && stage != Stage.BEFORE_COMPLETION) {
+    public synchronized boolean markRollbackOnly(RollbackCause cause, RollbackMark mark) {
+        if (!isOpen()) {
             return false;
         }
         rollbackMark = mark.compareTo(rollbackMark) > 0 ? mark : rollbackMark;
@@ -230,11 +226,7 @@ public final class Lifecycle {
     /** Waits until another thread has completed the transaction, and returns the result. */
     public Told awaitResult() {
         host.awaitDone(resultFuture());
-        Told finalResult = result();
-        if (finalResult == null) {
-            throw new IllegalStateException("internal error: tx " + gtrid + " has ended without a result");
-        }
-        return finalResult;
+        return requireResult();
     }
 
     /**
@@ -247,12 +239,12 @@ public final class Lifecycle {
         boolean completed;
         synchronized (this) {
             if (stage == Stage.ACTIVE) {
-                markRollbackOnlyLocked(cause, RollbackMark.BY_TIMEOUT_OR_FAILURE);
+                markRollbackOnly(cause, RollbackMark.BY_TIMEOUT_OR_FAILURE);
                 becomeCompleting(Status.STATUS_ROLLING_BACK);
                 return CompletionClaim.GRANTED;
             }
             if (stage == Stage.BEFORE_COMPLETION && completingThread != Thread.currentThread()) {
-                markRollbackOnlyLocked(cause, RollbackMark.BY_TIMEOUT_OR_FAILURE);
+                markRollbackOnly(cause, RollbackMark.BY_TIMEOUT_OR_FAILURE);
                 takeOverForRollback();
                 return CompletionClaim.GRANTED;
             }

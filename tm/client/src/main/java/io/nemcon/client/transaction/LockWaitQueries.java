@@ -36,19 +36,16 @@ final class LockWaitQueries implements AutoCloseable {
     private record Query(long startedNanos, CompletableFuture<ServerWaits> result) {}
 
     private final Host host;
-    private final String clientName;
+    private final Host.Workforce pool;
     private final Map<LockWaitSource, Query> latestQueries = new LinkedHashMap<>();
 
     /** The databases whose failure was logged as a warning, until they answer again. Used by any thread. */
     private final Set<LockWaitSource> warnedDatabases =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    /** The pool that runs the queries; null until the first query. */
-    private volatile Host.@Nullable Workforce pool;
-
     LockWaitQueries(Host host, String clientName) {
         this.host = host;
-        this.clientName = clientName;
+        this.pool = host.workforce("nemcon-waits-" + clientName, THREADS_MAX, QUEUED_TASKS_MAX);
     }
 
     /**
@@ -61,7 +58,7 @@ final class LockWaitQueries implements AutoCloseable {
             return null;
         }
         CompletableFuture<ServerWaits> result = new CompletableFuture<>();
-        if (!pool().execute(() -> runQuery(source, connections, result))) {
+        if (!pool.execute(() -> runQuery(source, connections, result))) {
             return null;
         }
         latestQueries.put(source, new Query(host.nanoTime(), result));
@@ -88,28 +85,16 @@ final class LockWaitQueries implements AutoCloseable {
                 .entrySet()
                 .removeIf(entry -> nowNanos - entry.getValue().startedNanos >= RETRY_AND_IDLE_DELAY_NANOS
                         && entry.getValue().result.isDone()
-                        && pool().execute(entry.getKey()::release));
+                        && pool.execute(entry.getKey()::release));
     }
 
     boolean isEmpty() {
         return latestQueries.isEmpty();
     }
 
-    private Host.Workforce pool() {
-        Host.Workforce current = pool;
-        if (current == null) {
-            current = host.workforce("nemcon-waits-" + clientName, THREADS_MAX, QUEUED_TASKS_MAX);
-            pool = current;
-        }
-        return current;
-    }
-
     /** Stops the query threads. May be called by any thread. */
     @Override
     public void close() {
-        Host.Workforce current = pool;
-        if (current != null) {
-            current.close();
-        }
+        pool.close();
     }
 }

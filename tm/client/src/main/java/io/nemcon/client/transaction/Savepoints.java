@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ public final class Savepoints {
         /** The idle periods in which the branches of XAResources were when the savepoint was set. */
         private final Map<XaBranch, OptionalInt> idlePeriods = new HashMap<>();
 
-        /** How often the transaction was rolled back to here. Guarded by the lock, like the next field. */
+        /** How often the transaction was rolled back to here. Guarded by the enclosing object, like the next field. */
         private int rollbacks;
 
         /** Names work since the savepoint that it can't undo; null if there is none. */
@@ -50,9 +49,8 @@ public final class Savepoints {
     private final GlobalTransaction transaction;
     private final Lifecycle lifecycle;
     private final BranchList branches;
-    private final ReentrantLock lock = new ReentrantLock();
 
-    /** The open savepoints, oldest first. Guarded by the lock. */
+    /** The open savepoints, oldest first. Guarded by this. */
     private final List<Point> openSavepoints = new ArrayList<>(0);
 
     Savepoints(GlobalTransaction transaction) {
@@ -61,52 +59,36 @@ public final class Savepoints {
         this.branches = transaction.branches();
     }
 
-    public void setRollbackOnlyUntilSavepoint(String reason) {
-        lock.lock();
-        try {
-            lifecycle.markRollbackOnlyOrThrow(
-                    new RollbackCause(Reason.APPLICATION, reason),
-                    openSavepoints.isEmpty()
-                            ? Lifecycle.RollbackMark.BY_APPLICATION
-                            : Lifecycle.RollbackMark.UNTIL_SAVEPOINT_ROLLBACK);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void setRollbackOnlyUntilSavepoint(String reason) {
+        lifecycle.markRollbackOnlyOrThrow(
+                new RollbackCause(Reason.APPLICATION, reason),
+                openSavepoints.isEmpty()
+                        ? Lifecycle.RollbackMark.BY_APPLICATION
+                        : Lifecycle.RollbackMark.UNTIL_SAVEPOINT_ROLLBACK);
     }
 
-    public Point setSavepoint() throws SQLException {
-        lock.lock();
-        try {
-            if (lifecycle.isRollingBack()) {
-                throw new SQLException(transaction + " is marked for rollback, so no savepoint can be set", "25000");
-            }
-            if (openSavepoints.size() >= SAVEPOINTS_MAX) {
-                throw new SQLException(
-                        transaction + ": limit savepointsMax of " + SAVEPOINTS_MAX + " reached", "54000");
-            }
-            Point point = new Point();
-            for (Enlistment enlisted : branches.all()) {
-                setSavepointInBranch(point, enlisted.branch());
-                if (enlisted.branch() instanceof XaBranch xa) {
-                    point.idlePeriods.put(xa, xa.idlePeriod());
-                }
-            }
-            openSavepoints.add(point);
-            return point;
-        } finally {
-            lock.unlock();
+    public synchronized Point setSavepoint() throws SQLException {
+        if (lifecycle.isRollingBack()) {
+            throw new SQLException(transaction + " is marked for rollback, so no savepoint can be set", "25000");
         }
+        if (openSavepoints.size() >= SAVEPOINTS_MAX) {
+            throw new SQLException(transaction + ": limit savepointsMax of " + SAVEPOINTS_MAX + " reached", "54000");
+        }
+        Point point = new Point();
+        for (Enlistment enlisted : branches.all()) {
+            setSavepointInBranch(point, enlisted.branch());
+            if (enlisted.branch() instanceof XaBranch xa) {
+                point.idlePeriods.put(xa, xa.idlePeriod());
+            }
+        }
+        openSavepoints.add(point);
+        return point;
     }
 
     /** Sets the open savepoints in a new branch. Called before the application gets a connection of that branch. */
-    void onBranchEnlisted(Branch branch) throws SQLException {
-        lock.lock();
-        try {
-            for (Point point : openSavepoints) {
-                setSavepointInBranch(point, branch);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void onBranchEnlisted(Branch branch) throws SQLException {
+        for (Point point : openSavepoints) {
+            setSavepointInBranch(point, branch);
         }
     }
 
@@ -120,11 +102,8 @@ public final class Savepoints {
 
     public Runnable beginWorkBeyondSavepoints(String work) {
         Map<Point, Integer> rollbacksBefore = new HashMap<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             openSavepoints.forEach(point -> rollbacksBefore.put(point, point.rollbacks));
-        } finally {
-            lock.unlock();
         }
         return () -> {
             transaction.work().onPossibleWrite(true);
@@ -133,25 +112,15 @@ public final class Savepoints {
     }
 
     /** Notes that the savepoints which are open can't undo some work that has just ended. */
-    public void noteWorkBeyondSavepoints(String work) {
-        lock.lock();
-        try {
-            List.copyOf(openSavepoints).forEach(point -> noteLastingWork(point, point.rollbacks, work));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void noteWorkBeyondSavepoints(String work) {
+        List.copyOf(openSavepoints).forEach(point -> noteLastingWork(point, point.rollbacks, work));
     }
 
     /** The reply to an asynchronous call may arrive only after the rollback to the savepoint. */
-    private void noteLastingWork(Point point, int rollbacksBefore, String work) {
-        lock.lock();
-        try {
-            point.lastingWork = work;
-            if (point.rollbacks != rollbacksBefore) {
-                markRollbackOnlyIfWorkLasts(point);
-            }
-        } finally {
-            lock.unlock();
+    private synchronized void noteLastingWork(Point point, int rollbacksBefore, String work) {
+        point.lastingWork = work;
+        if (point.rollbacks != rollbacksBefore) {
+            markRollbackOnlyIfWorkLasts(point);
         }
     }
 
@@ -175,8 +144,7 @@ public final class Savepoints {
         }
     }
 
-    public void rollbackTo(Point point) throws SQLException {
-        lock.lock();
+    public synchronized void rollbackTo(Point point) throws SQLException {
         try {
             openSavepoints.subList(indexOf(point) + 1, openSavepoints.size()).clear();
             for (Map.Entry<JdbcBranch, Savepoint> entry : point.savepointsByBranch.entrySet()) {
@@ -190,8 +158,6 @@ public final class Savepoints {
             lifecycle.markRollbackOnly(
                     new RollbackCause(Reason.APPLICATION, "its rollback to a savepoint failed", failed));
             throw failed;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -218,15 +184,10 @@ public final class Savepoints {
         }
     }
 
-    public void release(Point point) throws SQLException {
-        lock.lock();
-        try {
-            openSavepoints.subList(indexOf(point), openSavepoints.size()).clear();
-            for (Map.Entry<JdbcBranch, Savepoint> entry : point.savepointsByBranch.entrySet()) {
-                release(entry.getKey(), entry.getValue());
-            }
-        } finally {
-            lock.unlock();
+    public synchronized void release(Point point) throws SQLException {
+        openSavepoints.subList(indexOf(point), openSavepoints.size()).clear();
+        for (Map.Entry<JdbcBranch, Savepoint> entry : point.savepointsByBranch.entrySet()) {
+            release(entry.getKey(), entry.getValue());
         }
     }
 

@@ -2,9 +2,6 @@ package io.nemcon.client.transaction;
 
 import io.nemcon.client.lock.OpenTransaction;
 import io.nemcon.client.lock.ThreadHolds;
-import io.nemcon.client.session.LockClaim;
-import io.nemcon.core.id.Gtrid;
-import io.nemcon.core.protocol.LockWant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +38,20 @@ public final class ThreadTransactions {
 
     private final ThreadGuards guards = new ThreadGuards();
 
-    /** The distributed locks that threads hold; null until {@link #deferUnlocksUntilCompletion} is called. */
-    private volatile @Nullable ThreadHolds locks;
+    /** The distributed locks that threads hold. */
+    private final ThreadHolds locks;
 
     private volatile Supplier<@Nullable Association> outer = () -> null;
+
+    /** Makes locks that a thread unlocks during a transaction stay held until that transaction completes. */
+    public ThreadTransactions(ThreadHolds locks) {
+        this.locks = locks;
+        locks.withTransactions(this::currentOpenTransaction);
+    }
 
     /** @param associations returns null for a thread that has no transaction of the other manager */
     public void followOuterTransactions(Supplier<@Nullable Association> associations) {
         outer = associations;
-    }
-
-    /** Makes locks that a thread unlocks during a transaction stay held until that transaction completes. */
-    public void deferUnlocksUntilCompletion(ThreadHolds holds) {
-        locks = holds;
-        holds.withTransactions(this::currentOpenTransaction);
     }
 
     public ThreadGuards guards() {
@@ -63,7 +60,7 @@ public final class ThreadTransactions {
 
     private @Nullable OpenTransaction currentOpenTransaction() {
         GlobalTransaction transaction = current();
-        return transaction == null || transaction.isCompleted() ? null : new OpenTransactionAdapter(transaction);
+        return transaction == null || transaction.isCompleted() ? null : transaction.coordination();
     }
 
     /**
@@ -109,9 +106,8 @@ public final class ThreadTransactions {
         if (previous != transaction) {
             notifyMetricsOfSwitch(previous, transaction);
         }
-        ThreadHolds holds = locks;
-        if (holds != null && previous != null && previous != transaction && !previous.isCompleted()) {
-            holds.left(new OpenTransactionAdapter(previous));
+        if (previous != null && previous != transaction && !previous.isCompleted()) {
+            locks.left(previous.coordination());
         }
     }
 
@@ -162,34 +158,5 @@ public final class ThreadTransactions {
 
     public void setTimeoutSeconds(int seconds) {
         timeoutsSeconds.set(seconds);
-    }
-
-    /** Adapts a transaction to the interface that distributed locks use. */
-    private record OpenTransactionAdapter(GlobalTransaction transaction) implements OpenTransaction {
-
-        @Override
-        public Gtrid gtrid() {
-            return transaction.gtrid();
-        }
-
-        @Override
-        public void onLockRequest(LockClaim claim) {
-            transaction.lockWaits().onLockRequest(claim);
-        }
-
-        @Override
-        public void checkMayDependOnThreadLock() {
-            transaction.coordination().checkMayDependOnThreadLock();
-        }
-
-        @Override
-        public void checkReadsAreFresh(LockWant want) {
-            transaction.coordination().checkNoSnapshotBeforeLock(want);
-        }
-
-        @Override
-        public void whenOver(Runnable action) {
-            transaction.whenCompleted(action);
-        }
     }
 }

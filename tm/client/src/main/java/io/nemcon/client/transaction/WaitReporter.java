@@ -105,7 +105,7 @@ public final class WaitReporter implements AutoCloseable {
         this.lastQueryNanos = backoffUntilNanos - REPORT_INTERVAL_NANOS;
         this.lastCutoffNanos = backoffUntilNanos - REPORT_THRESHOLD_NANOS;
         this.fastReportingUntilNanos = backoffUntilNanos;
-        sessions.onWaitsWanted(notice -> workers.schedule(() -> onCoordinatorNotice(notice, true), 0));
+        sessions.notifications().tellWaits(notice -> workers.schedule(() -> onCoordinatorNotice(notice, true), 0));
     }
 
     /** Whether {@link #tick} has something to do even if no transaction is open. */

@@ -13,7 +13,6 @@ import io.nemcon.node.watch.WatchPoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,7 @@ public final class LastingWatch implements AutoCloseable {
     private final GroupChannel group;
     private final Topics topics;
     private final Listener listener;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     private @Nullable Attempt current;
     private WatchPoint point = WatchPoint.NOWHERE;
@@ -82,15 +81,12 @@ public final class LastingWatch implements AutoCloseable {
     private void attempt() {
         Attempt attempt = new Attempt();
         WatchPoint from;
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 return;
             }
             current = attempt;
             from = point;
-        } finally {
-            lock.unlock();
         }
         attempt.begin(from);
     }
@@ -98,13 +94,10 @@ public final class LastingWatch implements AutoCloseable {
     /** Has the whole state sent again, for the listener has lost changes. */
     public void beginAnew() {
         Attempt last;
-        lock.lock();
-        try {
+        synchronized (lock) {
             point = WatchPoint.NOWHERE;
             last = current;
             current = null;
-        } finally {
-            lock.unlock();
         }
         if (last != null) { // else the next attempt is scheduled already
             last.end();
@@ -119,8 +112,7 @@ public final class LastingWatch implements AutoCloseable {
     private void look() {
         Attempt silent = null;
         long leftNs = SILENCE_NS;
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 return;
             }
@@ -131,8 +123,6 @@ public final class LastingWatch implements AutoCloseable {
                 silent = current;
                 leftNs = SILENCE_NS;
             }
-        } finally {
-            lock.unlock();
         }
         if (silent != null) {
             silent.lost("the node has sent nothing for " + Durations.exact(SILENCE_NS / 1_000_000), false);
@@ -143,13 +133,10 @@ public final class LastingWatch implements AutoCloseable {
     @Override
     public void close() {
         Attempt last;
-        lock.lock();
-        try {
+        synchronized (lock) {
             closed = true;
             last = current;
             current = null;
-        } finally {
-            lock.unlock();
         }
         if (last != null) {
             last.end();
@@ -167,14 +154,11 @@ public final class LastingWatch implements AutoCloseable {
 
         @Override
         public boolean told(WatchNews event) {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 if (current == this) {
                     heardNs = host.nanoTime();
                     take(event);
                 }
-            } finally {
-                lock.unlock();
             }
             return true;
         }
@@ -201,15 +185,12 @@ public final class LastingWatch implements AutoCloseable {
         @Override
         public void lost(String why, boolean refused) {
             long pauseMs;
-            lock.lock();
-            try {
+            synchronized (lock) {
                 if (current != this) {
                     return;
                 }
                 current = null;
                 pauseMs = refused ? BACKOFF_LONGEST_MS : backoff.nextMillis();
-            } finally {
-                lock.unlock();
             }
             end();
             if (refused) {
@@ -224,12 +205,9 @@ public final class LastingWatch implements AutoCloseable {
         void begin(WatchPoint from) {
             Watch begun = group.watch(topics, from, this);
             boolean already;
-            lock.lock();
-            try {
+            synchronized (lock) {
                 watch = begun;
                 already = over;
-            } finally {
-                lock.unlock();
             }
             if (already) {
                 begun.close();
@@ -238,12 +216,9 @@ public final class LastingWatch implements AutoCloseable {
 
         void end() {
             Watch ending;
-            lock.lock();
-            try {
+            synchronized (lock) {
                 over = true;
                 ending = watch;
-            } finally {
-                lock.unlock();
             }
             if (ending != null) {
                 ending.close();

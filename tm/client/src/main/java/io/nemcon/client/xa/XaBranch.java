@@ -86,7 +86,8 @@ public final class XaBranch implements Branch {
         this.associations = associations;
     }
 
-    private static boolean isOnePhaseOnly(XAResource resource) {
+    /** Whether the resource cannot prepare. */
+    public static boolean isOnePhaseOnly(XAResource resource) {
         return resource instanceof OnePhaseOnly || resource instanceof NamedXa named && named.onePhaseOnly();
     }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup.Delivery;
 import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.metrics.TransactionMetrics;
-import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
@@ -45,8 +45,8 @@ class DoubtWatchTest {
     };
 
     private final JtaFixture fixture = new JtaFixture(
-            new JtaConfig("rig", Duration.ofSeconds(2), 64, 16, 1_000, true),
-            SessionConfig.TRANSACTIONS_MAX,
+            new JtaConfig("rig", Duration.ofSeconds(2), 64, 16, 1_000, true, false),
+            NemconConfig.TRANSACTIONS_MAX,
             Duration.ofSeconds(10),
             sink);
 

@@ -6,12 +6,13 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup;
-import io.nemcon.client.lock.ThreadHolds;
+import io.nemcon.client.metrics.MetricSink;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.transaction.CallDurations;
 import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import java.lang.reflect.Proxy;
@@ -41,9 +42,10 @@ class InstantCallsTest {
     private final Sessions sessions = Sessions.open(
             Host.real(),
             group,
-            new SessionConfig("test", Duration.ofSeconds(60), Duration.ofSeconds(60), 1_000, 10_000));
-    private final NemconTransactionManager manager = new NemconTransactionManager(
-            host, sessions, new ThreadHolds(), new JtaConfig("test", Duration.ofMinutes(5), 64, 16, 1_000));
+            new SessionConfig(
+                    SessionKind.CLIENT, "test", Duration.ofSeconds(60), Duration.ofSeconds(60), 1_000, 10_000));
+    private final NemconTransactionManager manager = JtaFixture.newManager(
+            host, sessions, new JtaConfig("test", Duration.ofMinutes(5), 64, 16, 1_000, false, false), MetricSink.NONE);
 
     @AfterEach
     void close() {

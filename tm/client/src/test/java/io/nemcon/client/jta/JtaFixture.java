@@ -1,15 +1,19 @@
 package io.nemcon.client.jta;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup;
+import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.lock.ThreadHolds;
 import io.nemcon.client.metrics.MetricSink;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.client.session.SessionConfig;
 import io.nemcon.client.session.Sessions;
 import io.nemcon.client.transaction.JtaConfig;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,21 +27,21 @@ final class JtaFixture implements AutoCloseable {
     final Enlister enlister;
 
     JtaFixture() {
-        this(Duration.ofMinutes(5), 64, SessionConfig.TRANSACTIONS_MAX);
+        this(Duration.ofMinutes(5), 64, NemconConfig.TRANSACTIONS_MAX);
     }
 
     JtaFixture(Duration timeout, int branchesMax, int transactionsMax) {
-        this(new JtaConfig("rig", timeout, branchesMax, 16, 1_000), transactionsMax);
+        this(new JtaConfig("rig", timeout, branchesMax, 16, 1_000, false, false), transactionsMax);
     }
 
     static JtaFixture withLastResourceCommit(Duration timeout) {
-        return new JtaFixture(new JtaConfig("rig", timeout, 64, 16, 1_000, true), SessionConfig.TRANSACTIONS_MAX);
+        return new JtaFixture(new JtaConfig("rig", timeout, 64, 16, 1_000, true, false), NemconConfig.TRANSACTIONS_MAX);
     }
 
     static JtaFixture withLastResourceCommitAndShortRequestTimeout() {
         return new JtaFixture(
-                new JtaConfig("rig", Duration.ofMinutes(5), 64, 16, 1_000, true),
-                SessionConfig.TRANSACTIONS_MAX,
+                new JtaConfig("rig", Duration.ofMinutes(5), 64, 16, 1_000, true, false),
+                NemconConfig.TRANSACTIONS_MAX,
                 Duration.ofMillis(200));
     }
 
@@ -53,9 +57,15 @@ final class JtaFixture implements AutoCloseable {
         sessions = Sessions.open(
                 Host.real(),
                 group,
-                new SessionConfig("rig", Duration.ofSeconds(10), requestTimeout, transactionsMax, 10_000));
-        manager = new NemconTransactionManager(Host.real(), sessions, new ThreadHolds(), config, metrics);
+                new SessionConfig(
+                        SessionKind.CLIENT, "rig", Duration.ofSeconds(10), requestTimeout, transactionsMax, 10_000));
+        manager = newManager(Host.real(), sessions, config, metrics);
         enlister = manager.enlister();
+    }
+
+    static NemconTransactionManager newManager(Host host, Sessions sessions, JtaConfig config, MetricSink metrics) {
+        return new NemconTransactionManager(
+                host, sessions, new ThreadHolds(), config, metrics, Duration.ZERO, false, RiskRegistry.of(Risks.NONE));
     }
 
     FakeBranch enlist(String name) throws SQLException {

@@ -3,9 +3,9 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
-import io.nemcon.client.session.SessionConfig;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class MajorityLostTest {
 
     @Test
     void twoPhaseCommitWithoutQuorumThrowsOutcomeUnknownAfterTimeout() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             shortTimeout.group.stopResponding();
             shortTimeout.manager.begin();
             FakeBranch orders = shortTimeout.enlist("orders");

@@ -3,9 +3,9 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
-import io.nemcon.client.session.SessionConfig;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
@@ -118,7 +118,7 @@ class RegistryTest {
 
     @Test
     void afterTimeoutRegistryReportsRollbackAndRefusesValuesAndSynchronizations() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             SynchronizationRegistry timedOutRegistry = shortTimeout.manager.synchronizationRegistry();
             shortTimeout.manager.begin();
             NemconTransaction transaction = shortTimeout.currentTransaction();

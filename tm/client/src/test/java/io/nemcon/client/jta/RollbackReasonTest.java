@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup.Delivery;
-import io.nemcon.client.session.SessionConfig;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.SessionCommand;
 import java.sql.SQLException;
@@ -123,7 +123,7 @@ class RollbackReasonTest {
 
     @Test
     void reasonStaysTimeoutAfterLaterSetRollbackOnly() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             shortTimeout.manager.begin();
             FakeBranch orders = shortTimeout.enlist("orders");
             orders.awaitCall("release");
@@ -138,7 +138,7 @@ class RollbackReasonTest {
 
     @Test
     void prepareCancelledByTimeoutHasReasonTimeout() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             shortTimeout.manager.begin();
             shortTimeout.enlist("orders");
             shortTimeout.enlist(new FakeBranch("stock").prepareHangsUntilCancelled(), "stock");

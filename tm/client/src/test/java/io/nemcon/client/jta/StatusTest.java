@@ -3,12 +3,12 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup.Delivery;
-import io.nemcon.client.session.SessionConfig;
 import io.nemcon.core.protocol.SessionCommand;
 import io.nemcon.core.protocol.Witness;
 import jakarta.transaction.NotSupportedException;
@@ -198,7 +198,7 @@ class StatusTest {
 
     @Test
     void statusChangesFromUnknownToCommittedWhenDecisionArrivesLate() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             shortTimeout.group.treatNextRequests(SessionCommand.Decide.class, Delivery.HELD, 1);
             shortTimeout.manager.begin();
             NemconTransaction transaction = shortTimeout.currentTransaction();
@@ -214,7 +214,7 @@ class StatusTest {
 
     @Test
     void statusAfterTimeoutIsRolledBackUntilThreadCallsRollback() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             shortTimeout.manager.begin();
             NemconTransaction transaction = shortTimeout.currentTransaction();
             Awaitility.await().until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup.Delivery;
-import io.nemcon.client.session.SessionConfig;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the effects of a transaction timeout on the application, the branches and the session. */
 class TimeoutTest {
 
-    private final JtaFixture fixture = new JtaFixture(Duration.ofMillis(200), 64, SessionConfig.TRANSACTIONS_MAX);
+    private final JtaFixture fixture = new JtaFixture(Duration.ofMillis(200), 64, NemconConfig.TRANSACTIONS_MAX);
     private final NemconTransactionManager manager = fixture.manager;
 
     @AfterEach

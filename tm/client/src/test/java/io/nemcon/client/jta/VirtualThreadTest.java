@@ -3,10 +3,10 @@ package io.nemcon.client.jta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nemcon.client.NemconConfig;
 import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.client.fake.FakeBranch;
 import io.nemcon.client.fake.FakeGroup.Delivery;
-import io.nemcon.client.session.SessionConfig;
 import io.nemcon.core.protocol.SessionCommand;
 import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
@@ -114,7 +114,7 @@ class VirtualThreadTest {
 
     @Test
     void transactionOnVirtualThreadTimesOut() throws Exception {
-        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, SessionConfig.TRANSACTIONS_MAX)) {
+        try (JtaFixture shortTimeout = new JtaFixture(Duration.ofMillis(100), 64, NemconConfig.TRANSACTIONS_MAX)) {
             threads.submit(() -> {
                         shortTimeout.manager.begin();
                         shortTimeout.enlist("orders").awaitCall("release");

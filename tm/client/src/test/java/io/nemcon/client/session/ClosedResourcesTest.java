@@ -11,6 +11,7 @@ import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand.RegisterAgent;
 import io.nemcon.core.protocol.SessionCommand.UnregisterAgent;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,9 @@ class ClosedResourcesTest {
 
     private final FakeGroup group = new FakeGroup();
     private final Sessions shop = Sessions.open(
-            Host.real(), group, new SessionConfig("shop", Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 100));
+            Host.real(),
+            group,
+            new SessionConfig(SessionKind.CLIENT, "shop", Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 100));
 
     private long sequence = RegisterAgent.KNOWS_DECIDERS;
 

@@ -6,6 +6,7 @@ import io.nemcon.client.fake.FakeGroup;
 import io.nemcon.client.fake.FakeGroup.Delivery;
 import io.nemcon.core.protocol.CommandCodec;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,7 +25,9 @@ class CompletionReportBatcherTest {
 
     private final FakeGroup group = new FakeGroup();
     private final Sessions sessions = Sessions.open(
-            Host.real(), group, new SessionConfig("test", Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 1_000));
+            Host.real(),
+            group,
+            new SessionConfig(SessionKind.CLIENT, "test", Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 1_000));
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
     private final CompletionReportBatcher<String> reports = new CompletionReportBatcher<>(
             sessions,

@@ -36,7 +36,10 @@ class LedgerVersionWaitTest {
     }
 
     private static Sessions open(LedgerNode node, Duration timeout) {
-        return Sessions.open(Host.real(), node.channel("app"), new SessionConfig("app", TIMEOUT, timeout));
+        return Sessions.open(
+                Host.real(),
+                node.channel("app"),
+                new SessionConfig(SessionKind.CLIENT, "app", TIMEOUT, timeout, 100, 100));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.nemcon.core.protocol.DeciderCommand;
 import io.nemcon.core.protocol.DeciderCommand.Admitted;
 import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.Query;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.host.Host;
 import java.time.Duration;
@@ -38,7 +39,9 @@ class RestartedServerTest {
 
     private Sessions open(String name) {
         return Sessions.open(
-                Host.real(), group, new SessionConfig(name, Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 100));
+                Host.real(),
+                group,
+                new SessionConfig(SessionKind.CLIENT, name, Duration.ofSeconds(10), Duration.ofSeconds(10), 100, 100));
     }
 
     @BeforeEach

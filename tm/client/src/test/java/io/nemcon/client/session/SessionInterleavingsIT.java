@@ -113,10 +113,9 @@ class SessionInterleavingsIT {
     private static LockClaim claim() {
         ClientSession session =
                 new ClientSession(new SessionId(1), new GroupId(1), 1, new JoinSecret(1, 2), new Lease(1_000, 0), 10);
-        return new LockClaim(
-                new LockClaims(null),
-                session,
-                new LockCommand.Acquire(1, 0, List.of(LockWant.exclusive(new LockName("report"))), true, 0, ""));
+        LockCommand.Acquire acquire =
+                new LockCommand.Acquire(1, 0, List.of(LockWant.exclusive(new LockName("report"))), true, 0, "");
+        return new LockClaim(new LockClaims(null), session, acquire, acquire);
     }
 
     /** News of the loss may overtake the grant's: whoever was told that it has the lock is told that it lost it. */

@@ -18,6 +18,7 @@ import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
 import io.nemcon.core.protocol.Result;
 import io.nemcon.core.protocol.SessionCommand;
+import io.nemcon.core.protocol.SessionKind;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.host.Host;
@@ -52,7 +53,9 @@ class SessionsTest {
 
     private Sessions open(Duration ttl) {
         Sessions sessions = Sessions.open(
-                Host.real(), group, new SessionConfig("test", ttl, Duration.ofSeconds(10), 100_000, 1_000));
+                Host.real(),
+                group,
+                new SessionConfig(SessionKind.CLIENT, "test", ttl, Duration.ofSeconds(10), 100_000, 1_000));
         opened.add(sessions);
         return sessions;
     }
@@ -115,7 +118,8 @@ class SessionsTest {
     @Test
     void anOpeningThatNobodyAnswersFailsWithTheLastReason() {
         group.treatNextRequests(Command.OpenSession.class, Delivery.NOT_DONE, Integer.MAX_VALUE);
-        SessionConfig impatient = new SessionConfig("test", Duration.ofSeconds(10), Duration.ofMillis(50));
+        SessionConfig impatient =
+                new SessionConfig(SessionKind.CLIENT, "test", Duration.ofSeconds(10), Duration.ofMillis(50), 100, 100);
 
         assertThatThrownBy(() -> Sessions.open(Host.real(), group, impatient))
                 .isInstanceOf(GroupException.class)
@@ -192,8 +196,8 @@ class SessionsTest {
         Sessions sessions = open();
         SessionId old = sessions.id();
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
-        sessions.onAgentWanted(resources -> heard.add("wanted " + resources));
-        sessions.onReplaced(() -> heard.add("replaced"));
+        sessions.notifications().tellAgent(resources -> heard.add("wanted " + resources));
+        sessions.notifications().tellReplaced(() -> heard.add("replaced"));
         group.endSession(old);
         group.groupListener().sessionEnded(old);
         group.groupListener().agentWanted(List.of(ORDERS));
@@ -245,7 +249,9 @@ class SessionsTest {
     @Test
     void aSuccessorThatCanNotBeOpenedIsTheReasonWhyNothingBegins() throws Exception {
         Sessions sessions = Sessions.open(
-                Host.real(), group, new SessionConfig("test", Duration.ofSeconds(10), Duration.ofMillis(100), 10, 10));
+                Host.real(),
+                group,
+                new SessionConfig(SessionKind.CLIENT, "test", Duration.ofSeconds(10), Duration.ofMillis(100), 10, 10));
         opened.add(sessions);
         group.treatNextRequests(Command.OpenSession.class, Delivery.NOT_DONE, Integer.MAX_VALUE);
         group.endSession(sessions.id());

@@ -7,7 +7,6 @@ import io.grpc.Status;
 import io.nemcon.client.context.JoinedScope;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.services.internal.RollbackMark;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     /** The thread that works in the transaction, while it does. Guarded by the lock, like the fields below. */
     private @Nullable Thread worker;
@@ -43,25 +42,19 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     }
 
     private void begin(JoinedScope joined) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             worker = Thread.currentThread();
             scope = joined;
-        } finally {
-            lock.unlock();
         }
     }
 
     private void end(JoinedScope joined, @Nullable Throwable failure) {
         boolean returned = failure == null;
         boolean answered;
-        lock.lock();
-        try {
+        synchronized (lock) {
             worker = null;
             answered = closed;
             closed |= returned;
-        } finally {
-            lock.unlock();
         }
         if (!returned || !answered || isCancelled()) {
             RollbackMark.set(joined, getMethodDescriptor().getFullMethodName(), failure);
@@ -81,16 +74,13 @@ final class AnsweredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     public void close(Status status, Metadata trailers) {
         JoinedScope joined;
         boolean elsewhere;
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 return; // the caller was told already
             }
             joined = scope;
             elsewhere = joined != null && worker != Thread.currentThread();
             closed = true;
-        } finally {
-            lock.unlock();
         }
         Status told = elsewhere && status.isOk() ? late() : status;
         if (joined != null && !told.isOk()) {

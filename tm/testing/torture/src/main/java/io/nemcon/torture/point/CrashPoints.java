@@ -568,13 +568,8 @@ public final class CrashPoints {
         return new InjectionSite(point, false, method, parameterCount, failure, null);
     }
 
-    /**
-     * Whether the argument registers a last resource. A command without resources only tests whether the coordinator
-     * supports last resource commit.
-     */
     private static boolean isLastResourceRegistration(Object argument) {
-        return argument instanceof DeciderCommand.DecidesIn command
-                && !command.resources().isEmpty();
+        return argument instanceof DeciderCommand.DecidesIn;
     }
 
     private static boolean isNonEmptyList(Object argument) {

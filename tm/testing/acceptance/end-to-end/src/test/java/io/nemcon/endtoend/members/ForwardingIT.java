@@ -10,6 +10,7 @@ import io.nemcon.client.group.RemoteGroup;
 import io.nemcon.client.group.RemoteGroupConfig;
 import io.nemcon.client.group.WireLines;
 import io.nemcon.client.lock.DistributedLock;
+import io.nemcon.client.risk.Risks;
 import io.nemcon.core.calls.JoinSecret;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.SessionId;
@@ -71,7 +72,8 @@ class ForwardingIT extends EndToEnd {
         return teardown.add(RemoteGroup.forSessions(
                 Host.real(),
                 new RemoteGroupConfig(name, all, TIMEOUT, attempt, TIMEOUT, List.of()),
-                new WireLines(name, new WireSecurity(null, null, null, false, secret), WireLimits.defaults())));
+                new WireLines(name, new WireSecurity(null, null, null, false, secret), WireLimits.defaults()),
+                Risks.NONE));
     }
 
     private static SessionId openSession(RemoteGroup channel, int ttlMs) {
