@@ -7,9 +7,9 @@ import io.nemcon.xa.handle.ConnectionErrors;
 import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** Begins a branch with the isolation level and access mode that its transaction asks for. */
 final class BranchStart {
@@ -54,8 +54,8 @@ final class BranchStart {
 
     /** Bypasses the filters of an application's pool, because Druid's firewall refuses this statement. */
     private static void setIsolation(WorkBranch branch, Connection connection, int level) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("set transaction isolation level " + nameOf(level));
+        try {
+            Queries.execute(connection, "set transaction isolation level " + nameOf(level));
         } catch (SQLException e) {
             branch.rollback();
             branch.release();

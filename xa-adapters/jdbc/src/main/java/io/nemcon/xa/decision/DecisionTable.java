@@ -3,6 +3,7 @@ package io.nemcon.xa.decision;
 import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -107,13 +108,8 @@ public class DecisionTable {
 
     /** Whether the transaction has a committed row. The connection may be in a transaction. */
     public final boolean hasRow(Connection connection, Gtrid gtrid) throws SQLException {
-        try (PreparedStatement select =
-                connection.prepareStatement("SELECT outcome FROM " + name + " WHERE gtrid = ?")) {
-            select.setString(1, gtrid.toString());
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() && isCommitted(row.getString(1));
-            }
-        }
+        String query = "SELECT outcome FROM " + name + " WHERE gtrid = ?";
+        return Queries.matches(connection, query, row -> isCommitted(row.getString(1)), gtrid.toString());
     }
 
     public final boolean isPresent(Connection connection) throws SQLException {
@@ -122,7 +118,7 @@ public class DecisionTable {
 
     /** Whether any session has its row, which shows that the table was not emptied. */
     public final boolean hasSessions(Connection connection) throws SQLException {
-        return queryString(
+        return Queries.text(
                         connection, "SELECT gtrid FROM " + name + " WHERE outcome = '" + DecisionRows.SESSION_ROW + "'")
                 != null;
     }
@@ -168,8 +164,8 @@ public class DecisionTable {
     protected Witness awaitDurability(Connection connection) throws SQLException {
         String key = newDummyRowKey();
         OwnTransaction.run(connection, () -> {
-            execute(connection, insertDummyRowSql(key));
-            execute(connection, deleteDummyRowSql(key));
+            Queries.execute(connection, insertDummyRowSql(key));
+            Queries.execute(connection, deleteDummyRowSql(key));
         });
         return Witness.NONE;
     }
@@ -224,7 +220,7 @@ public class DecisionTable {
     /** Whether the table exists, as far as this user sees. */
     protected boolean exists(Connection connection) throws SQLException {
         try {
-            queryString(connection, "SELECT outcome FROM " + name + " WHERE gtrid = ''");
+            Queries.text(connection, "SELECT outcome FROM " + name + " WHERE gtrid = ''");
             return true;
         } catch (SQLException absent) {
             if (!connection.isValid(TIMEOUT_SECONDS)) {
@@ -287,12 +283,8 @@ public class DecisionTable {
     private void createTable(Connection connection) throws SQLException {
         for (int attemptsLeft = CREATE_ATTEMPTS_MAX - 1; attemptsLeft >= 0; attemptsLeft--) {
             try {
-                for (String statement : createTableSql()) {
-                    execute(connection, statement);
-                }
-                for (String statement : grantPublicReadSql()) {
-                    execute(connection, statement);
-                }
+                Queries.executeEach(connection, createTableSql());
+                Queries.executeEach(connection, grantPublicReadSql());
                 return;
             } catch (SQLException e) {
                 if (exists(connection)) {
@@ -340,20 +332,5 @@ public class DecisionTable {
                 delete.executeBatch();
             }
         });
-    }
-
-    // ---- JDBC helpers
-
-    protected static @Nullable String queryString(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            return rows.next() ? rows.getString(1) : null;
-        }
-    }
-
-    protected static void execute(Connection connection, String command) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(command);
-        }
     }
 }

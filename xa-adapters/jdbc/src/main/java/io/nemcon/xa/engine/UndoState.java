@@ -6,6 +6,7 @@ import io.nemcon.core.recovery.Testimony;
 public enum UndoState {
     /** There is no row: the branch never voted, or it ended so long ago that its row was removed. */
     ABSENT,
+    /** The branch is prepared. */
     VOTED,
     UNDOING,
     COMMITTED,

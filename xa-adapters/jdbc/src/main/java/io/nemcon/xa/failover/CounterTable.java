@@ -397,11 +397,4 @@ public class CounterTable {
             return statement.executeUpdate(sql);
         }
     }
-
-    protected static @Nullable String queryString(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : null;
-        }
-    }
 }

@@ -2,12 +2,11 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** What ends a local transaction in H2. */
 final class H2CommitRules extends CommitRules {
@@ -39,10 +38,6 @@ final class H2CommitRules extends CommitRules {
 
     @Override
     protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(
-                        "SELECT CONTAINS_UNCOMMITTED FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID()")) {
-            return row.next() && !row.getBoolean(1);
-        }
+        return Queries.matches(connection, H2Session.HAS_UNCOMMITTED_CHANGES, row -> !row.getBoolean(1));
     }
 }

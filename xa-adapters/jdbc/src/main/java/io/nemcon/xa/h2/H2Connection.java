@@ -1,11 +1,11 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.xa.handle.DelegatingConnection;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.XAConnection;
@@ -128,11 +128,8 @@ final class H2Connection extends DelegatingConnection {
 
     /** Whether the open transaction has uncommitted changes. */
     boolean hasWritten() throws SQLException {
-        try (Statement statement = handle.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT CONTAINS_UNCOMMITTED FROM INFORMATION_SCHEMA.SESSIONS"
-                        + " WHERE SESSION_ID = SESSION_ID()")) {
-            return !rows.next() || rows.getBoolean(1);
-        }
+        return Queries.first(handle, H2Session.HAS_UNCOMMITTED_CHANGES, row -> row.getBoolean(1))
+                .orElse(true);
     }
 
     XAResource xaResource() throws SQLException {

@@ -3,9 +3,9 @@ package io.nemcon.xa.h2;
 import io.nemcon.xa.failover.CounterTable;
 import io.nemcon.xa.failover.OwnTables;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** The table of commit counters in H2, which writes a commit to its file only after a delay. Immutable. */
 final class H2CounterTable extends CounterTable {
@@ -19,15 +19,14 @@ final class H2CounterTable extends CounterTable {
     /** Reads the catalog, because H2 would write the error of a query on a missing table to its trace file. */
     @Override
     protected boolean mayExist(Connection connection) throws SQLException {
-        return queryString(
-                        connection, "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = '" + NAME + "'")
-                != null;
+        return Queries.finds(
+                connection, "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = '" + NAME + "'");
     }
 
     @Override
     protected boolean force(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("CHECKPOINT SYNC");
+        try {
+            Queries.execute(connection, "CHECKPOINT SYNC");
             return true;
         } catch (SQLException e) {
             if (!ADMIN_RIGHTS_REQUIRED.equals(e.getSQLState())) {
@@ -41,9 +40,8 @@ final class H2CounterTable extends CounterTable {
     @Override
     protected boolean probesCreation(Connection connection) throws SQLException {
         return !H2Database.isTooOld(connection)
-                && queryString(
-                                connection,
-                                "SELECT 1 FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER AND IS_ADMIN")
-                        != null;
+                && Queries.finds(
+                        connection,
+                        "SELECT 1 FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER AND IS_ADMIN");
     }
 }

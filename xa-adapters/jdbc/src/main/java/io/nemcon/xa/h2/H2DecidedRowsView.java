@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 /**
  * Generates the view of a guarded table that shows only decided work. A row that an undecided transaction has changed
  * appears as it was before the change.
+ *
+ * @param imageTable the qualified SQL name of the table that stores the row images
  */
-final class H2DecidedRowsView {
+record H2DecidedRowsView(TableInfo table, String name, String imageTable) {
 
     static final String SCHEMA = "NEMCON_SETTLED";
 
@@ -24,23 +26,6 @@ final class H2DecidedRowsView {
     private static final String FROM_UNDECIDED_IMAGES =
             " FROM NEMCON.BRANCH B JOIN %s I ON I.SEQ BETWEEN B.TX * 1048576 AND B.TX * 1048576 + 1048575"
                     + " WHERE B.SHIPPED = -1 AND ";
-
-    private final TableInfo table;
-    private final String name;
-    private final String imageTable;
-
-    /**
-     * @param imageTable the qualified SQL name of the table that stores the row images
-     */
-    H2DecidedRowsView(TableInfo table, String name, String imageTable) {
-        this.table = table;
-        this.name = name;
-        this.imageTable = imageTable;
-    }
-
-    String name() {
-        return name;
-    }
 
     static Step drop(String name) {
         return new Step("", "DROP VIEW IF EXISTS " + quoted(name));

@@ -2,6 +2,7 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,7 +19,7 @@ final class H2DecisionTable extends QualifiedTable {
     @Override
     protected void forceCommits(Connection connection) throws SQLException {
         if (isFile(connection) && delaysWrites(connection) && isAdministrator(connection)) {
-            execute(connection, "SET WRITE_DELAY 0");
+            Queries.execute(connection, "SET WRITE_DELAY 0");
         }
     }
 
@@ -34,12 +35,12 @@ final class H2DecisionTable extends QualifiedTable {
     }
 
     private static boolean isFile(Connection connection) throws SQLException {
-        return H2Identity.queryString(connection, "SELECT DATABASE_PATH()") != null;
+        return Queries.text(connection, "SELECT DATABASE_PATH()") != null;
     }
 
     /** The columns have other names before H2 2.0. */
     private static boolean isAdministrator(Connection connection) throws SQLException {
-        String user = H2Identity.queryString(connection, "SELECT CURRENT_USER");
+        String user = Queries.text(connection, "SELECT CURRENT_USER");
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT * FROM INFORMATION_SCHEMA.USERS")) {
             while (rows.next()) {

@@ -1,10 +1,9 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.agent.NumberedPlace;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -25,34 +24,27 @@ final class H2Identity {
 
     /** Returns the database's identity, or null for an in-memory database, which no other process can refer to. */
     static @Nullable NumberedPlace of(Connection connection) throws SQLException {
-        String path = queryString(connection, "SELECT RIGHT(DATABASE_PATH(), 130)");
+        String path = Queries.text(connection, "SELECT RIGHT(DATABASE_PATH(), 130)");
         return path == null ? null : new NumberedPlace(describePath(path), readOrCreateId(connection));
     }
 
     static boolean hasIdConstant(Connection connection) throws SQLException {
-        return queryString(
-                        connection,
-                        "SELECT 1 FROM INFORMATION_SCHEMA.CONSTANTS WHERE CONSTANT_NAME = 'NEMCON_DATABASE'")
-                != null;
+        return Queries.finds(
+                connection, "SELECT 1 FROM INFORMATION_SCHEMA.CONSTANTS WHERE CONSTANT_NAME = 'NEMCON_DATABASE'");
     }
 
     /** Returns null if the constant does not exist and this user may not create it. */
     private static @Nullable Long readOrCreateId(Connection connection) throws SQLException {
         if (!hasIdConstant(connection)) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("CREATE CONSTANT IF NOT EXISTS " + ID_CONSTANT + " VALUE "
-                        + ThreadLocalRandom.current().nextLong(1, RANDOM_ID_BOUND));
+            try {
+                Queries.execute(
+                        connection,
+                        "CREATE CONSTANT IF NOT EXISTS " + ID_CONSTANT + " VALUE "
+                                + ThreadLocalRandom.current().nextLong(1, RANDOM_ID_BOUND));
             } catch (SQLException notAllowed) {
                 return null;
             }
         }
-        return Long.valueOf(String.valueOf(queryString(connection, "SELECT " + ID_CONSTANT)));
-    }
-
-    static @Nullable String queryString(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : null;
-        }
+        return Long.valueOf(String.valueOf(Queries.text(connection, "SELECT " + ID_CONSTANT)));
     }
 }

@@ -2,12 +2,10 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.twophase.BranchXid;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,9 +111,7 @@ final class H2PreparedBranches {
     }
 
     static void finish(Connection connection, String name, boolean commit) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(finishSql(name, commit));
-        }
+        Queries.execute(connection, finishSql(name, commit));
     }
 
     static String finishSql(String name, boolean commit) {
@@ -123,15 +119,8 @@ final class H2PreparedBranches {
     }
 
     static List<String> listPreparedNames(Connection connection) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SELECT TRANSACTION_NAME FROM INFORMATION_SCHEMA.IN_DOUBT ORDER BY TRANSACTION_NAME")) {
-            while (rows.next()) {
-                names.add(rows.getString(1));
-            }
-        }
-        return names;
+        String query = "SELECT TRANSACTION_NAME FROM INFORMATION_SCHEMA.IN_DOUBT ORDER BY TRANSACTION_NAME";
+        return Queries.texts(connection, query);
     }
 
     boolean isOwnedByTransaction(BranchId branch) {

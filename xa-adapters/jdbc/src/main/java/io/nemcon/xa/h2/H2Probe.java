@@ -8,11 +8,10 @@ import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /** The diagnostic probe with which {@code nemcon doctor} examines an H2 database. */
@@ -69,27 +68,23 @@ final class H2Probe implements Examinee {
                             + " run ALTER USER ... ADMIN TRUE, or use local mode or undo mode",
                     "42501");
         }
-        execute(handle, "select 1");
+        Queries.execute(handle, "select 1");
     }
 
     @Override
     public void fail(Connection handle) throws SQLException {
-        execute(handle, "select 1/0");
+        Queries.execute(handle, "select 1/0");
     }
 
     @Override
     public String session(Connection handle) throws SQLException {
-        try (Statement statement = handle.createStatement();
-                ResultSet rows = statement.executeQuery("select session_id()")) {
-            rows.next();
-            return Integer.toString(rows.getInt(1));
-        }
+        return Queries.single(handle, "select session_id()", row -> Integer.toString(row.getInt(1)));
     }
 
     @Override
     public void endSession(String session) throws SQLException {
         try (Connection connection = new H2XaDataSource(settings).plainConnection()) {
-            execute(connection, "call abort_session(" + Integer.parseInt(session) + ")");
+            Queries.execute(connection, "call abort_session(" + Integer.parseInt(session) + ")");
         }
     }
 
@@ -106,11 +101,5 @@ final class H2Probe implements Examinee {
     @Override
     public void cleanUp(BranchId branch) {
         // The probe writes nothing, so there is nothing to clean up.
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
     }
 }

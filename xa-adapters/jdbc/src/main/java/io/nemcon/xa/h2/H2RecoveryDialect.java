@@ -5,6 +5,7 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,7 +30,7 @@ public final class H2RecoveryDialect implements RecoveryDialect {
             return Tables.NOT_NEEDED;
         }
         String query = "SELECT 1 FROM INFORMATION_SCHEMA.SCHEMATA WHERE UPPER(SCHEMA_NAME) = 'NEMCON'";
-        return H2Identity.queryString(connection, query) == null ? Tables.MISSING : Tables.PRESENT;
+        return Queries.text(connection, query) == null ? Tables.MISSING : Tables.PRESENT;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.redo.TargetTable;
 import io.nemcon.xa.redo.TargetTable.IncompatibleTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -48,11 +49,6 @@ final class H2Redo implements RedoDialect {
     }
 
     @Override
-    public String undoLogTableName(String table) {
-        return "nemcon." + table;
-    }
-
-    @Override
     public String nowMsSql() {
         return epochMsSql("current_timestamp");
     }
@@ -60,11 +56,6 @@ final class H2Redo implements RedoDialect {
     @Override
     public String epochMsSql(String column) {
         return "datediff(millisecond, " + EPOCH + ", " + column + ")";
-    }
-
-    @Override
-    public String branchFilterSql(List<String> numbers) {
-        return "tx in (" + String.join(", ", numbers) + ")";
     }
 
     /** Also restricts the range of {@code seq}, because that is the only indexed column of an image table. */
@@ -77,11 +68,6 @@ final class H2Redo implements RedoDialect {
     }
 
     @Override
-    public String binaryLiteral(byte[] value) {
-        return "x'" + HexFormat.of().formatHex(value) + "'";
-    }
-
-    @Override
     public String insertBranchSql() {
         return "insert into nemcon.branch (tx, state, since, shipped, images, gtrid, bqual, place, application)"
                 + " values (next value for nemcon.number, 'C', current_timestamp, 1, 0, ?, ?, ?, ?)";
@@ -91,21 +77,6 @@ final class H2Redo implements RedoDialect {
     public String commitBranchSql(byte[] gtrid, byte[] bqual) {
         HexFormat hex = HexFormat.of();
         return "call nemcon.settle(x'" + hex.formatHex(gtrid) + hex.formatHex(bqual) + "')";
-    }
-
-    @Override
-    public String identicalTextSql(String text) {
-        return text + " is not distinct from ?";
-    }
-
-    @Override
-    public String overridingClause() {
-        return " overriding system value";
-    }
-
-    @Override
-    public List<String> replayTransactionSetUpSql() {
-        return List.of();
     }
 
     /**
@@ -155,18 +126,13 @@ final class H2Redo implements RedoDialect {
 
     private static void requireNoApplicationTriggers(Connection connection, ChangedTable table)
             throws SQLException, IncompatibleTableException {
-        try (PreparedStatement statement = connection.prepareStatement(
-                "select trigger_name from information_schema.triggers"
-                        + " where event_object_schema = ? and event_object_table = ? and java_class not like 'io.nemcon.%'")) {
-            statement.setString(1, table.schema());
-            statement.setString(2, table.name());
-            try (ResultSet rows = statement.executeQuery()) {
-                if (rows.next()) {
-                    throw new IncompatibleTableException("trigger " + rows.getString(1)
-                            + " would fire a second time during the replay: drop it, and recreate it"
-                            + " when the replay is complete");
-                }
-            }
+        String query = "select trigger_name from information_schema.triggers"
+                + " where event_object_schema = ? and event_object_table = ? and java_class not like 'io.nemcon.%'";
+        List<String> triggers = Queries.texts(connection, query, table.schema(), table.name());
+        if (!triggers.isEmpty()) {
+            throw new IncompatibleTableException("trigger " + triggers.getFirst()
+                    + " would fire a second time during the replay: drop it, and recreate it"
+                    + " when the replay is complete");
         }
     }
 
@@ -185,8 +151,7 @@ final class H2Redo implements RedoDialect {
         List<String> statements = new ArrayList<>();
         for (TargetTable table : touched) {
             for (String column : identityColumnsToRestart(connection, table)) {
-                long highest =
-                        queryLong(connection, "select coalesce(max(" + quoted(column) + "), 0) from " + table.name());
+                long highest = highestValue(connection, table, column);
                 statements.add("alter table " + table.name() + " alter column " + quoted(column) + " restart with "
                         + (highest + 1));
             }
@@ -198,32 +163,24 @@ final class H2Redo implements RedoDialect {
 
     private List<String> identityColumnsToRestart(Connection connection, TargetTable table) throws SQLException {
         List<String> columns = new ArrayList<>();
-        try (PreparedStatement statement =
-                connection.prepareStatement("select column_name, identity_base from information_schema.columns"
-                        + " where '\"' || replace(table_schema, '\"', '\"\"') || '\".\"' || replace(table_name, '\"', '\"\"') || '\"' = ?"
-                        + " and is_identity = 'YES' and identity_increment > 0")) {
-            statement.setString(1, table.name());
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    long nextIdentity = rows.getLong(2);
-                    if (queryLong(
-                                    connection,
-                                    "select coalesce(max(" + quoted(rows.getString(1)) + "), 0) from " + table.name())
-                            >= nextIdentity) {
-                        columns.add(rows.getString(1));
-                    }
-                }
+        String query = "select column_name, identity_base from information_schema.columns"
+                + " where '\"' || replace(table_schema, '\"', '\"\"') || '\".\"' || replace(table_name, '\"', '\"\"') || '\"' = ?"
+                + " and is_identity = 'YES' and identity_increment > 0";
+        Queries.RowAction addIfBehind = row -> {
+            if (highestValue(connection, table, row.getString(1)) >= row.getLong(2)) {
+                columns.add(row.getString(1));
             }
-        }
+        };
+        Queries.forEach(connection, query, addIfBehind, table.name());
         return columns;
     }
 
+    private long highestValue(Connection connection, TargetTable table, String column) throws SQLException {
+        return queryLong(connection, "select coalesce(max(" + quoted(column) + "), 0) from " + table.name());
+    }
+
     private static long queryLong(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
-        }
+        return Queries.single(connection, sql, row -> row.getLong(1));
     }
 
     @Override
@@ -255,10 +212,5 @@ final class H2Redo implements RedoDialect {
             }
         }
         return tables;
-    }
-
-    @Override
-    public String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

@@ -1,8 +1,8 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.xa.spi.Deadline;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,6 +12,9 @@ import java.sql.Statement;
  * ids.
  */
 record H2Session(int id, String startTime) {
+
+    static final String HAS_UNCOMMITTED_CHANGES =
+            "SELECT CONTAINS_UNCOMMITTED FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID()";
 
     private static final String SELECT_CURRENT_SESSION =
             "SELECT SESSION_ID, CAST(SESSION_START AS VARCHAR) FROM INFORMATION_SCHEMA.SESSIONS"
@@ -61,20 +64,11 @@ record H2Session(int id, String startTime) {
     }
 
     static boolean isAdministrator(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER")) {
-            return rows.next() && rows.getBoolean(1);
-        }
+        return Queries.isTrue(
+                connection, "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER");
     }
 
     private boolean querySessionRow(Connection other, String selectClause) throws SQLException {
-        try (PreparedStatement statement = other.prepareStatement(selectClause + FROM_MATCHING_SESSION)) {
-            statement.setInt(1, id);
-            statement.setString(2, startTime);
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next();
-            }
-        }
+        return Queries.finds(other, selectClause + FROM_MATCHING_SESSION, id, startTime);
     }
 }

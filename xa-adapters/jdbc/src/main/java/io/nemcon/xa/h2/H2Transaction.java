@@ -1,9 +1,8 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.xa.spi.DriverCalls;
-import java.sql.ResultSet;
+import io.nemcon.xa.sql.Queries;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +33,6 @@ final class H2Transaction {
         if (connection.getSession() instanceof SessionLocal session) {
             return DriverCalls.answer(session::getTransaction);
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT TRANSACTION_ID()")) {
-            rows.next();
-            return rows.getString(1);
-        }
+        return Queries.single(connection, "SELECT TRANSACTION_ID()", row -> row.getString(1));
     }
 }

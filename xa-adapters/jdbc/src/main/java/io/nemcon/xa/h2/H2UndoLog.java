@@ -6,6 +6,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog;
@@ -84,13 +85,13 @@ final class H2UndoLog implements UndoLog {
     }
 
     @Override
-    public State stateOf(Connection connection, BranchId branch) throws SQLException {
+    public UndoState stateOf(Connection connection, BranchId branch) throws SQLException {
         return switch (H2Functions.callForString(connection, "STATE", H2Functions.encodeId(branch))) {
-            case "V" -> State.VOTED;
-            case "U" -> State.UNDOING;
-            case "C", "O" -> State.COMMITTED;
-            case "R" -> State.UNDONE;
-            default -> State.ABSENT;
+            case "V" -> UndoState.VOTED;
+            case "U" -> UndoState.UNDOING;
+            case "C", "O" -> UndoState.COMMITTED;
+            case "R" -> UndoState.UNDONE;
+            default -> UndoState.ABSENT;
         };
     }
 
@@ -109,12 +110,12 @@ final class H2UndoLog implements UndoLog {
     }
 
     @Override
-    public State undo(Connection connection, BranchId branch) throws SQLException {
+    public UndoState undo(Connection connection, BranchId branch) throws SQLException {
         String[] result = undo(connection, branch, false);
         if (result[0].equals("X")) {
             throw new ChangedRowException(result[1], result[2], result[3]);
         }
-        return result[0].equals("C") ? State.COMMITTED : State.UNDONE;
+        return result[0].equals("C") ? UndoState.COMMITTED : UndoState.UNDONE;
     }
 
     @Override
@@ -174,11 +175,6 @@ final class H2UndoLog implements UndoLog {
         positionTracker.observePosition(H2UndoLogPosition.readPosition(connection));
         List<String> numbers = H2Functions.callForStrings(connection, "BACKLOG");
         return new Backlog(Long.parseLong(numbers.get(0)), Long.parseLong(numbers.get(1)), 0);
-    }
-
-    @Override
-    public boolean canDetectRestore() {
-        return true;
     }
 
     @Override

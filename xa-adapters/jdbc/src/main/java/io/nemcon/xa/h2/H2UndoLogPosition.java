@@ -2,13 +2,12 @@ package io.nemcon.xa.h2;
 
 import io.nemcon.agent.Position;
 import io.nemcon.xa.redo.ReachedNumber;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * are unknown if the log was installed without an id, or this user may not read it. An in-memory database has neither,
  * because it cannot be restored to an earlier state.
  */
-final class H2UndoLogPosition implements Position<SQLException> {
+record H2UndoLogPosition(Connection connection, ReachedNumber positionTracker) implements Position<SQLException> {
 
     private static final Pattern IDENTITY_PATTERN =
             Pattern.compile("H2 database '(.*)', undo log ([0-9a-f-]+)", Pattern.DOTALL);
@@ -56,14 +55,6 @@ final class H2UndoLogPosition implements Position<SQLException> {
             ErrorCode.COLUMN_NOT_FOUND_1,
             ErrorCode.NOT_ENOUGH_RIGHTS_FOR_1);
 
-    private final Connection connection;
-    private final ReachedNumber positionTracker;
-
-    H2UndoLogPosition(Connection connection, ReachedNumber positionTracker) {
-        this.connection = connection;
-        this.positionTracker = positionTracker;
-    }
-
     /** Returns the log position of the latest local commit, or null if it is unknown. */
     static @Nullable Long readPosition(Connection connection) throws SQLException {
         return queryLong(connection, SELECT_POSITION);
@@ -84,9 +75,8 @@ final class H2UndoLogPosition implements Position<SQLException> {
     }
 
     private static @Nullable String queryString(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : null;
+        try {
+            return Queries.text(connection, query);
         } catch (SQLException e) {
             if (UNREADABLE_ERROR_CODES.contains(e.getErrorCode())) {
                 return null;

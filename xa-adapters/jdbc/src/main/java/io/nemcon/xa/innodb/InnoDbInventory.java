@@ -10,6 +10,7 @@ import io.nemcon.xa.inventory.DatabaseObject;
 import io.nemcon.xa.inventory.Feature;
 import io.nemcon.xa.inventory.InventoryDialect;
 import io.nemcon.xa.inventory.Obstacle;
+import io.nemcon.xa.sql.Queries;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public final class InnoDbInventory implements InventoryDialect {
         boolean hasUndoLog = hasTable(catalog, "nemcon_guarded_table");
         Map<String, String> columns = new HashMap<>();
         catalog.query(COLUMN_NAMES, row -> columns.merge(row.getString(1), row.getString(2), (a, b) -> a + "," + b));
-        Catalog.RowReader<DatabaseObject> byName = row -> {
+        Queries.RowReader<DatabaseObject> byName = row -> {
             String kind = row.getString(1).toLowerCase(Locale.ROOT).replace("base ", "");
             String name = row.getString(2);
             Feature feature =

@@ -2,8 +2,8 @@ package io.nemcon.xa.innodb;
 
 import io.nemcon.core.id.GroupId;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.recovery.LedgerLocks;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -4,7 +4,6 @@ import io.nemcon.agent.RecoverableResource;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.innodb.connection.ServerList;
 import io.nemcon.xa.innodb.tables.MySqlDecisionTable;
@@ -18,13 +17,12 @@ import io.nemcon.xa.recovery.LedgerLocks;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoRecovery;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +53,9 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     @Override
     public Tables tables(Mode mode, AdapterSettings settings, Connection connection) throws SQLException {
         boolean present = mode == Mode.UNDO
-                ? finds(connection, TABLE_NAMED + "'nemcon_branches'") && !finds(connection, REDO_CAPTURE)
-                : finds(connection, markers(settings, connection).catalog("1"));
+                ? Queries.finds(connection, TABLE_NAMED + "'nemcon_branches'")
+                        && !Queries.finds(connection, REDO_CAPTURE)
+                : Queries.finds(connection, markers(settings, connection).catalog("1"));
         return present ? Tables.PRESENT : Tables.MISSING;
     }
 
@@ -64,7 +63,7 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
     public List<Listed> branches(Mode mode, Tables tables, AdapterSettings settings, Connection connection)
             throws SQLException {
         if (mode == Mode.UNDO) {
-            return finds(connection, "SELECT 1 FROM nemcon_branches WHERE state IN ('V', 'U') LIMIT 1")
+            return Queries.finds(connection, "SELECT 1 FROM nemcon_branches WHERE state IN ('V', 'U') LIMIT 1")
                             && !isReadOnlyServer(connection)
                     ? new InnoDbUndoLog(settings).listUndecided(connection)
                     : List.of();
@@ -104,19 +103,15 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
 
     /** Reads the grants, because MariaDB's driver would log the error of an attempt. A compatible server may have none. */
     private static boolean hasRecoverPrivilege(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet grants = statement.executeQuery("SHOW GRANTS")) {
-            while (grants.next()) {
-                if (grants.getString(1).contains("XA_RECOVER_ADMIN")) {
-                    return true;
-                }
-            }
+        try {
+            return Queries.texts(connection, "SHOW GRANTS").stream()
+                    .anyMatch(grant -> grant.contains("XA_RECOVER_ADMIN"));
         } catch (SQLException e) {
             if (!InnoDbErrors.isRefusal(e)) {
                 throw e;
             }
+            return false;
         }
-        return false;
     }
 
     private static boolean hasUncommittedRows(WitnessTable table, Connection connection) throws SQLException {
@@ -146,10 +141,6 @@ public final class InnoDbRecoveryDialect implements RecoveryDialect {
         String schema = connection.getSchema();
         WitnessTable table = WitnessTable.of(settings, schema == null ? connection.getCatalog() : schema);
         return table == null ? new WitnessTable("") : table;
-    }
-
-    private static boolean finds(Connection connection, String query) throws SQLException {
-        return Queries.text(connection, query) != null;
     }
 
     @Override

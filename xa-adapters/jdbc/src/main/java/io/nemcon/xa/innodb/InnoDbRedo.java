@@ -6,6 +6,7 @@ import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.redo.TargetTable;
 import io.nemcon.xa.redo.TargetTable.IncompatibleTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -99,16 +100,6 @@ final class InnoDbRedo implements RedoDialect {
     }
 
     @Override
-    public String branchFilterSql(List<String> numbers) {
-        return "tx in (" + String.join(", ", numbers) + ")";
-    }
-
-    @Override
-    public String binaryLiteral(byte[] value) {
-        return "x'" + HexFormat.of().formatHex(value) + "'";
-    }
-
-    @Override
     public String insertBranchSql() {
         return "insert into nemcon_branch (tx, state, since, shipped, gtrid, bqual, place, application)" + " values ("
                 + numbers.unique() + ", 'C', " + nowMsSql() + ", 1, ?, ?, ?, ?)";
@@ -137,54 +128,33 @@ final class InnoDbRedo implements RedoDialect {
     }
 
     @Override
-    public List<String> replayTransactionSetUpSql() {
-        return List.of();
-    }
-
-    @Override
     public TargetTable readTargetTable(Connection connection, ChangedTable table)
             throws SQLException, IncompatibleTableException {
         Map<String, TargetTable.Column> columns = new HashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setString(1, table.name());
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    String name = quoted(rows.getString(1));
-                    String type = rows.getString(2);
-                    columns.put(
-                            rows.getString(1),
-                            new TargetTable.Column(
-                                    name,
-                                    text(name, type),
-                                    type.equals("bit") ? "cast(? as unsigned)" : "?",
-                                    rows.getBoolean(3),
-                                    false,
-                                    BYTES.contains(type)));
-                }
-            }
-        }
+        Queries.RowAction addColumn = row -> {
+            String name = quoted(row.getString(1));
+            String type = row.getString(2);
+            String parameter = type.equals("bit") ? "cast(? as unsigned)" : "?";
+            columns.put(
+                    row.getString(1),
+                    new TargetTable.Column(
+                            name, text(name, type), parameter, row.getBoolean(3), false, BYTES.contains(type)));
+        };
+        Queries.forEach(connection, COLUMNS, addColumn, table.name());
         refuseTriggers(connection, table);
         return TargetTable.of(table, quoted(table.name()), columns);
     }
 
     private static void refuseTriggers(Connection connection, ChangedTable table)
             throws SQLException, IncompatibleTableException {
-        try (PreparedStatement statement =
-                connection.prepareStatement("select trigger_name from information_schema.triggers"
-                        + " where event_object_schema = database() and event_object_table = ? and trigger_name not like 'nemcon\\_%'"
-                        + " order by trigger_name")) {
-            statement.setString(1, table.name());
-            try (ResultSet rows = statement.executeQuery()) {
-                List<String> names = new ArrayList<>();
-                while (rows.next()) {
-                    names.add(rows.getString(1));
-                }
-                if (!names.isEmpty()) {
-                    throw new IncompatibleTableException("trigger " + String.join(" and trigger ", names)
-                            + " would fire again during the replay and repeat its effects: drop it, recreate it after"
-                            + " the replay, and then run nemcon undo install");
-                }
-            }
+        String query = "select trigger_name from information_schema.triggers"
+                + " where event_object_schema = database() and event_object_table = ? and trigger_name not like 'nemcon\\_%'"
+                + " order by trigger_name";
+        List<String> names = Queries.texts(connection, query, table.name());
+        if (!names.isEmpty()) {
+            throw new IncompatibleTableException("trigger " + String.join(" and trigger ", names)
+                    + " would fire again during the replay and repeat its effects: drop it, recreate it after"
+                    + " the replay, and then run nemcon undo install");
         }
     }
 

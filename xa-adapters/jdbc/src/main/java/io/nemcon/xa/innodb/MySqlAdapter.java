@@ -71,7 +71,7 @@ public final class MySqlAdapter extends InnoDbAdapter {
     public Examinee examinee(AdapterSettings settings) {
         Optional<Finding> problem = problem(settings);
         if (problem.isPresent()) {
-            return new RefusedProbe(problem.get());
+            return new RefusedProbe(settings, problem.get());
         }
         return super.examinee(forDriver(settings));
     }

@@ -8,10 +8,9 @@ import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.ServerLists;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,11 +67,8 @@ public final class WritableServers {
 
     /** Two entries of a list may lead to one server. */
     private static String nameOfListedServer(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id)")) {
-            row.next();
-            return row.getString(1);
-        }
+        return Queries.single(
+                connection, "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id)", row -> row.getString(1));
     }
 
     private static List<Finding> check(AdapterSettings settings, List<String> listed, Question question, String fix) {

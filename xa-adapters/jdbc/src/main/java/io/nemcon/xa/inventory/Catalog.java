@@ -1,29 +1,16 @@
 package io.nemcon.xa.inventory;
 
+import io.nemcon.xa.sql.Queries;
+import io.nemcon.xa.sql.Queries.RowReader;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the statements of an inventory on one connection. Not thread-safe. */
 public record Catalog(Connection connection) {
 
-    /** Converts the current row of a result. */
-    public interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
-
     public <T> List<T> query(String sql, RowReader<T> reader) throws SQLException {
-        List<T> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            while (rows.next()) {
-                found.add(reader.read(rows));
-            }
-        }
-        return found;
+        return Queries.list(connection, sql, reader);
     }
 
     /** Returns the first column of each row. */
@@ -37,8 +24,6 @@ public record Catalog(Connection connection) {
     }
 
     public void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Queries.execute(connection, sql);
     }
 }

@@ -2,11 +2,11 @@ package io.nemcon.xa.local;
 
 import io.nemcon.xa.local.CommitRules.Savepoints;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.sql.Statement;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -278,10 +278,6 @@ final class TransactionMarker {
     }
 
     private void execute(String sql) throws SQLException {
-        DriverCalls.run(() -> {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(sql);
-            }
-        });
+        DriverCalls.run(() -> Queries.execute(connection, sql));
     }
 }

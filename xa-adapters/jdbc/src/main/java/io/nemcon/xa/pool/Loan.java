@@ -1,6 +1,7 @@
 package io.nemcon.xa.pool;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.spi.DriverCalls.Command;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -58,18 +59,14 @@ abstract class Loan {
     /** Has the physical connection closed in the background, and keeps the pool from lending it again. */
     abstract void evict(Connection physical);
 
-    private interface Step {
-        void run() throws SQLException;
-    }
-
     /** Closing may wait for a database that hangs. Each step is tried, because the connection may be broken. */
-    private static void inBackground(Step... steps) {
+    private static void inBackground(Command... steps) {
         Thread thread = new Thread(() -> Stream.of(steps).forEach(Loan::attempt), "nemcon-evicting");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private static void attempt(Step step) {
+    private static void attempt(Command step) {
         try {
             step.run();
         } catch (SQLException | RuntimeException broken) {

@@ -1,12 +1,12 @@
 package io.nemcon.xa.postgresql;
 
 import com.zaxxer.hikari.HikariConfig;
+import io.nemcon.xa.sql.Queries;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -58,9 +58,7 @@ final class CaptureOption {
                 return;
             }
             pooled.setAutoCommit(true);
-            try (Statement statement = pooled.createStatement()) {
-                statement.execute("set nemcon.capture = '" + (captured ? "on" : "") + "'");
-            }
+            Queries.execute(pooled, "set nemcon.capture = '" + (captured ? "on" : "") + "'");
             pooled.setAutoCommit(false);
             if (asAtLogin) {
                 changed.remove(session);

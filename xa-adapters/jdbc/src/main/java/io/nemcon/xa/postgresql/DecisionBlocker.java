@@ -2,11 +2,10 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.client.internal.OwnTransaction;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -65,31 +64,24 @@ record DecisionBlocker(Connection connection, String table, Gtrid gtrid) {
 
     /** Leaves out those that began after the first probe, and those that wait for a lock, as other lookups do. */
     private List<Writer> writers() throws SQLException {
-        List<Writer> writers = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select a.pid, a.backend_xid::text, a.state_change < "
-                        + ago(OwnTransaction.SILENCE_SECONDS_MAX + " s")
-                        + " from pg_catalog.pg_stat_activity a where a.backend_xid is not null"
-                        + " and coalesce(a.xact_start < " + ago(PROBE_MS + " ms") + ", true)"
-                        + " and a.datname = pg_catalog.current_database()"
-                        + " and a.pid in (select l.pid from pg_catalog.pg_locks l group by l.pid"
-                        + " having pg_catalog.bool_and(l.granted) and pg_catalog.bool_or(l.mode = 'RowExclusiveLock'"
-                        + " and l.relation = '" + table + "'::pg_catalog.regclass))")) {
-            while (rows.next()) {
-                writers.add(new Writer(rows.getInt(1), rows.getString(2), rows.getBoolean(3)));
-            }
-        }
-        return writers;
+        String query = "select a.pid, a.backend_xid::text, a.state_change < "
+                + ago(OwnTransaction.SILENCE_SECONDS_MAX + " s")
+                + " from pg_catalog.pg_stat_activity a where a.backend_xid is not null"
+                + " and coalesce(a.xact_start < " + ago(PROBE_MS + " ms") + ", true)"
+                + " and a.datname = pg_catalog.current_database()"
+                + " and a.pid in (select l.pid from pg_catalog.pg_locks l group by l.pid"
+                + " having pg_catalog.bool_and(l.granted) and pg_catalog.bool_or(l.mode = 'RowExclusiveLock'"
+                + " and l.relation = '" + table + "'::pg_catalog.regclass))";
+        return Queries.list(connection, query, row -> new Writer(row.getInt(1), row.getString(2), row.getBoolean(3)));
     }
 
     /** A session that runs its COMMIT is left alone, and so is one whose client spoke within the last second. */
     private void terminateIfSilent(Writer writer) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "select pg_catalog.pg_terminate_backend(pid) from pg_catalog.pg_stat_activity where pid = "
-                            + writer.pid + " and backend_xid::text = '" + writer.xid
-                            + "' and wait_event = 'ClientRead' and state_change < " + ago("1 s"));
-        }
+        Queries.execute(
+                connection,
+                "select pg_catalog.pg_terminate_backend(pid) from pg_catalog.pg_stat_activity where pid = "
+                        + writer.pid + " and backend_xid::text = '" + writer.xid
+                        + "' and wait_event = 'ClientRead' and state_change < " + ago("1 s"));
     }
 
     private static String ago(String interval) {

@@ -1,9 +1,8 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * SQL that finds a transaction's writes to foreign tables. They assign no transaction id, and any commit makes them
@@ -32,9 +31,6 @@ final class ForeignWrites {
 
     /** Whether this user may run that SQL. The server checks the privileges also for a part that it does not run. */
     static boolean areVisible(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(HAS_PRIVILEGES)) {
-            return row.next() && row.getBoolean(1);
-        }
+        return Queries.isTrue(connection, HAS_PRIVILEGES);
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.postgresql;
 
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -67,11 +68,7 @@ final class Pooler {
     }
 
     private static String ask(Connection connection, String expression) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select " + expression)) {
-            row.next();
-            return row.getString(1);
-        }
+        return Queries.single(connection, "select " + expression, row -> row.getString(1));
     }
 
     /** The error that takes the place of a lost connection. */

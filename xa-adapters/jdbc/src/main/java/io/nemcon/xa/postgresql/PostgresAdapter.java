@@ -14,14 +14,13 @@ import io.nemcon.xa.spi.DatabaseAdapter;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.spi.ScheduleDialect;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.undo.UndoExaminee;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.internal.ScriptFormat;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /** Adapter for PostgreSQL, and for what speaks its protocol and has its two-phase commit. */
@@ -129,12 +128,7 @@ public final class PostgresAdapter
 
     @Override
     public String primaryServer(Connection connection) throws SQLException {
-        return PostgresIdentity.primaryServerOf(question -> {
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(question)) {
-                return row.next() ? row.getString(1) : null;
-            }
-        });
+        return PostgresIdentity.primaryServerOf(question -> Queries.text(connection, question));
     }
 
     @Override

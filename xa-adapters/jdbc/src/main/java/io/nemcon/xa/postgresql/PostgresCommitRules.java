@@ -3,13 +3,12 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import io.nemcon.xa.pool.DriverAccess;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 
@@ -68,9 +67,6 @@ final class PostgresCommitRules extends CommitRules {
 
     @Override
     protected boolean provesNoWrites(Connection connection, String decisionTable) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("show transaction_read_only")) {
-            return row.next() && "on".equals(row.getString(1));
-        }
+        return Queries.matches(connection, "show transaction_read_only", row -> "on".equals(row.getString(1)));
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.xa.failover.CounterTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -44,7 +45,7 @@ final class PostgresCounterTable extends CounterTable {
     protected boolean mayLag(Connection connection) throws SQLException {
         return "t"
                 .equals(PostgresFunctions.ifAvailable(
-                        query -> queryString(connection, query), "select pg_catalog.pg_is_in_recovery()"));
+                        query -> Queries.text(connection, query), "select pg_catalog.pg_is_in_recovery()"));
     }
 
     /**
@@ -54,7 +55,7 @@ final class PostgresCounterTable extends CounterTable {
     @Override
     protected String incarnation(Connection connection, String server) throws SQLException {
         return String.valueOf(
-                queryString(connection, "select oid from pg_catalog.pg_database where datname = current_database()"));
+                Queries.text(connection, "select oid from pg_catalog.pg_database where datname = current_database()"));
     }
 
     /** Nothing else tells a cluster that {@code pg_upgrade} has made from any other of that version. */
@@ -68,12 +69,12 @@ final class PostgresCounterTable extends CounterTable {
     @Override
     protected boolean isBelow(Connection connection, long number) throws SQLException {
         String query = "select pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot()) < '" + number + "'::xid8";
-        return "t".equals(queryString(connection, query));
+        return "t".equals(Queries.text(connection, query));
     }
 
     @Override
     protected boolean mayExist(Connection connection) throws SQLException {
-        return queryString(connection, "select 1" + CATALOG) != null;
+        return Queries.text(connection, "select 1" + CATALOG) != null;
     }
 
     @Override
@@ -83,9 +84,9 @@ final class PostgresCounterTable extends CounterTable {
 
     @Override
     protected Optional<String> obstacle(Connection connection) throws SQLException {
-        String mayWrite = queryString(connection, MAY_WRITE);
+        String mayWrite = Queries.text(connection, MAY_WRITE);
         if (mayWrite == null) {
-            return Optional.ofNullable(queryString(connection, CREATE_OBSTACLE));
+            return Optional.ofNullable(Queries.text(connection, CREATE_OBSTACLE));
         }
         return mayWrite.equals("t") ? Optional.empty() : Optional.of("this user lacks privileges on it");
     }

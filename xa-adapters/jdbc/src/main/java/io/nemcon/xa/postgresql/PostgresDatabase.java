@@ -408,16 +408,6 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
         PostgresIdentity.Answers server = question -> PostgresTimelines.ask(connection, question, 1)[0];
         return new PostgresPosition(server, newestCommit) {
             @Override
-            public long run() throws SQLException {
-                return PostgresIdentity.runOf(server);
-            }
-
-            @Override
-            public long take() throws SQLException {
-                return positionOf(connection);
-            }
-
-            @Override
             public boolean goesOnAsStranger(String why) {
                 return unknownIdentity.accept(why);
             }

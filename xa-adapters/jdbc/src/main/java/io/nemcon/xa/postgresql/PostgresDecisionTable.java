@@ -6,6 +6,7 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -153,13 +154,13 @@ public final class PostgresDecisionTable extends DecisionTable {
     /** Reads the catalog, because the server would log the error of a query on a missing table. */
     @Override
     protected boolean exists(Connection connection) throws SQLException {
-        return queryString(connection, OID) != null;
+        return Queries.text(connection, OID) != null;
     }
 
     @Override
     protected boolean hasWritePrivileges(Connection connection) throws SQLException {
         return "t"
-                .equals(queryString(
+                .equals(Queries.text(
                         connection,
                         "select has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select')"
                                 + " and has_table_privilege(c.oid, 'insert') and has_table_privilege(c.oid, 'delete')"
@@ -173,7 +174,7 @@ public final class PostgresDecisionTable extends DecisionTable {
      */
     @Override
     protected Optional<String> describeCreateObstacle(Connection connection) throws SQLException {
-        String hindrance = queryString(
+        String hindrance = Queries.text(
                 connection,
                 "select case when not has_database_privilege(current_database(), 'create') then 'this user may not"
                         + " create it' else (select 'publication ' || quote_ident(pubname) || ' would replicate it,"

@@ -63,8 +63,7 @@ final class PostgresFacts {
     }
 
     private static Facts of(AdapterSettings settings, boolean forOthers) {
-        try (PostgresInspection server =
-                PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (PostgresInspection server = PostgresInspection.open(settings)) {
             return of(server, settings, forOthers);
         } catch (SQLException e) {
             boolean refused = PostgresErrors.isRefusal(e);
@@ -112,8 +111,7 @@ final class PostgresFacts {
 
     /** Checks only for the risks that an operator or a failover can bring about at any time. */
     static List<Finding> ofChangingRisks(AdapterSettings settings) throws SQLException {
-        try (PostgresInspection server =
-                PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (PostgresInspection server = PostgresInspection.open(settings)) {
             PostgresFacts facts = new PostgresFacts(server);
             facts.durability();
             facts.findings.addAll(WritableServers.check(settings));

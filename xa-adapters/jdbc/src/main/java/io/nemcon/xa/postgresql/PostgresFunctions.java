@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -59,8 +60,8 @@ final class PostgresFunctions {
 
     /** Says what the server lacks; empty if it has all that the adapter requires. */
     static String lacking(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(String.join(";", REQUIRED));
+        try {
+            Queries.execute(connection, String.join(";", REQUIRED));
             return "";
         } catch (SQLException e) {
             if (!PostgresErrors.isUnavailable(e)) {

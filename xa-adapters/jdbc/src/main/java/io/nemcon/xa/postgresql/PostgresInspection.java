@@ -12,6 +12,7 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.SharedSession;
 import io.nemcon.xa.spi.SideConnections;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -55,6 +56,11 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
     private PostgresInspection(Connection connection) {
         this.connection = connection;
+    }
+
+    /** Connects within the verify timeout. */
+    static PostgresInspection open(AdapterSettings settings) throws SQLException {
+        return open(settings, settings.verifyTimeout().toMillis());
     }
 
     /**
@@ -179,20 +185,17 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
         List<Listed> found = new ArrayList<>();
         List<String> xids = new ArrayList<>();
         Map<String, String> theirs = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "select gid, (extract(epoch from clock_timestamp() - prepared) * 1000)::bigint,"
-                                + " case when owner = current_user"
-                                + " or (select rolsuper from pg_roles where rolname = current_user)"
-                                + " then '' else owner::text end, transaction::text"
-                                + " from pg_prepared_xacts where database = current_database() order by prepared")) {
-            while (rows.next()) {
-                String gid = rows.getString(1);
-                found.add(new Listed(PostgresGid.parse(gid), gid, Math.max(0, rows.getLong(2))));
-                theirs.put(gid, rows.getString(3));
-                xids.add(rows.getString(4));
-            }
-        }
+        String query = "select gid, (extract(epoch from clock_timestamp() - prepared) * 1000)::bigint,"
+                + " case when owner = current_user"
+                + " or (select rolsuper from pg_roles where rolname = current_user)"
+                + " then '' else owner::text end, transaction::text"
+                + " from pg_prepared_xacts where database = current_database() order by prepared";
+        Queries.forEach(connection, query, row -> {
+            String gid = row.getString(1);
+            found.add(new Listed(PostgresGid.parse(gid), gid, Math.max(0, row.getLong(2))));
+            theirs.put(gid, row.getString(3));
+            xids.add(row.getString(4));
+        });
         owners = theirs;
         return withDeciders(found, xids);
     }
@@ -203,12 +206,10 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
             return branches;
         }
         Map<String, DeciderTag> tags = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(PostgresDeciderTags.OF_PREPARED)) {
-            while (rows.next()) {
-                tags.put(rows.getString(1), new DeciderTag((int) rows.getLong(2)));
-            }
-        }
+        Queries.forEach(
+                connection,
+                PostgresDeciderTags.OF_PREPARED,
+                row -> tags.put(row.getString(1), new DeciderTag((int) row.getLong(2))));
         List<Listed> tagged = new ArrayList<>();
         for (int i = 0; i < branches.size(); i++) {
             Listed one = branches.get(i);
@@ -225,12 +226,10 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
     /** Counts the prepared transactions of the whole server, because its databases share the limit. */
     PreparedUse preparedUse() throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select count(*)::int,"
-                        + " current_setting('max_prepared_transactions')::int from pg_prepared_xacts")) {
-            rows.next();
-            return new PreparedUse(rows.getInt(1), rows.getInt(2));
-        }
+        return Queries.single(
+                connection,
+                "select count(*)::int, current_setting('max_prepared_transactions')::int from pg_prepared_xacts",
+                row -> new PreparedUse(row.getInt(1), row.getInt(2)));
     }
 
     /** Commits the branch in the name of the role that prepared it, and waits for the synchronous standby. */
@@ -326,10 +325,7 @@ final class PostgresInspection implements SharedSession.User, AutoCloseable {
 
     @Nullable
     String text(String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            return rows.next() ? rows.getString(1) : null;
-        }
+        return Queries.text(connection, query);
     }
 
     private boolean isTrue(String query) throws SQLException {

@@ -2,10 +2,9 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.GroupId;
 import io.nemcon.xa.recovery.LedgerLocks;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.postgresql.PGConnection;
 
 /**
@@ -26,13 +25,15 @@ final class PostgresLedgerLocks implements LedgerLocks {
         if (!isDirect(connection)) {
             return "the connection may lead through a pooler, which does not keep a session's locks";
         }
-        return finds(connection, MAY_LOCK) ? "" : "this user may not take advisory locks, or may not read pg_locks";
+        return Queries.finds(connection, MAY_LOCK)
+                ? ""
+                : "this user may not take advisory locks, or may not read pg_locks";
     }
 
     private static boolean isDirect(Connection connection) throws SQLException {
         try {
             return connection.isWrapperFor(PGConnection.class)
-                    && finds(
+                    && Queries.finds(
                             connection,
                             "select 1 where " + Pooler.PID + " = "
                                     + connection.unwrap(PGConnection.class).getBackendPID());
@@ -43,7 +44,7 @@ final class PostgresLedgerLocks implements LedgerLocks {
 
     @Override
     public void take(Connection connection, String name, GroupId own) throws SQLException {
-        finds(
+        Queries.finds(
                 connection,
                 "select pg_catalog.pg_try_advisory_lock_shared(" + keys(name, own) + ") where not "
                         + isHeldHere(name, own));
@@ -51,14 +52,14 @@ final class PostgresLedgerLocks implements LedgerLocks {
 
     @Override
     public void release(Connection connection, String name, GroupId own) throws SQLException {
-        finds(
+        Queries.finds(
                 connection,
                 "select pg_catalog.pg_advisory_unlock_shared(" + keys(name, own) + ") where " + isHeldHere(name, own));
     }
 
     @Override
     public boolean isHeldByOther(Connection connection, String name, GroupId own) throws SQLException {
-        return finds(connection, holders(name) + " and objid <> " + keyOf(own));
+        return Queries.finds(connection, holders(name) + " and objid <> " + keyOf(own));
     }
 
     private static String isHeldHere(String name, GroupId own) {
@@ -81,12 +82,5 @@ final class PostgresLedgerLocks implements LedgerLocks {
 
     private static int keyOf(GroupId own) {
         return Long.hashCode(own.bits()) & Integer.MAX_VALUE;
-    }
-
-    private static boolean finds(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next();
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.nemcon.core.deadlock.LockHolder;
 import io.nemcon.core.deadlock.ServerWaits;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -92,12 +93,11 @@ final class PostgresLockWaits implements LockWaitDialect {
     /** Whether the database has an undo log that this role may use, and that is not of an earlier release. */
     @Override
     public boolean showsGuardWaits(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select from pg_catalog.pg_proc p"
+        return Queries.finds(
+                connection,
+                "select from pg_catalog.pg_proc p"
                         + " join pg_catalog.pg_namespace n on n.oid = p.pronamespace where p.proname = 'guard_waits'"
-                        + " and n.nspname = 'nemcon' and pg_catalog.has_schema_privilege(n.oid, 'usage')")) {
-            return row.next();
-        }
+                        + " and n.nspname = 'nemcon' and pg_catalog.has_schema_privilege(n.oid, 'usage')");
     }
 
     /** A writer that waits for an undecided branch in undo mode sleeps in a trigger, so the server sees no lock wait. */

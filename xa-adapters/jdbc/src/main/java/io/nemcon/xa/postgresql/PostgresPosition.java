@@ -4,7 +4,7 @@ import io.nemcon.agent.Position;
 import java.sql.SQLException;
 
 /** Asks a PostgreSQL server which database it is, and whether it has lost commits of this process. */
-abstract class PostgresPosition implements Position<SQLException> {
+class PostgresPosition implements Position<SQLException> {
 
     private final PostgresIdentity.Answers server;
     private final NewestCommit newestCommit;
@@ -12,6 +12,16 @@ abstract class PostgresPosition implements Position<SQLException> {
     PostgresPosition(PostgresIdentity.Answers server, NewestCommit newestCommit) {
         this.server = server;
         this.newestCommit = newestCommit;
+    }
+
+    @Override
+    public long run() throws SQLException {
+        return PostgresIdentity.runOf(server);
+    }
+
+    @Override
+    public long take() throws SQLException {
+        return Long.parseLong(String.valueOf(server.to("select pg_current_xact_id()::text")));
     }
 
     @Override

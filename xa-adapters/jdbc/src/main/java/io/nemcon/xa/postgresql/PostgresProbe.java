@@ -8,10 +8,9 @@ import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.Examinee;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
@@ -40,22 +39,18 @@ final class PostgresProbe implements Examinee {
 
     @Override
     public void write(Connection handle) throws SQLException {
-        execute(handle, "select pg_current_xact_id()");
+        Queries.execute(handle, "select pg_current_xact_id()");
     }
 
     @Override
     public void fail(Connection handle) throws SQLException {
         savesItself = handle.unwrap(PGConnection.class).getAutosave() == AutoSave.ALWAYS;
-        execute(handle, "select 1/0");
+        Queries.execute(handle, "select 1/0");
     }
 
     @Override
     public String session(Connection handle) throws SQLException {
-        try (Statement statement = handle.createStatement();
-                ResultSet rows = statement.executeQuery("select pg_backend_pid()")) {
-            rows.next();
-            return Integer.toString(rows.getInt(1));
-        }
+        return Queries.single(handle, "select pg_backend_pid()", row -> Integer.toString(row.getInt(1)));
     }
 
     /**
@@ -66,8 +61,7 @@ final class PostgresProbe implements Examinee {
     public void endSession(String session) throws SQLException {
         int pid = Integer.parseInt(session);
         Duration timeout = settings.verifyTimeout().dividedBy(2);
-        try (PostgresInspection server =
-                PostgresInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (PostgresInspection server = PostgresInspection.open(settings)) {
             if (server.isPooled() || isGone(server, pid, timeout)) {
                 return;
             }
@@ -101,11 +95,5 @@ final class PostgresProbe implements Examinee {
     @Override
     public void cleanUp(BranchId branch) {
         // a transaction id leaves nothing behind
-    }
-
-    private static void execute(Connection handle, String sql) throws SQLException {
-        try (Statement statement = handle.createStatement()) {
-            statement.execute(sql);
-        }
     }
 }

@@ -47,7 +47,7 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
 
     @Override
     protected PostgresInspection connect() throws SQLException {
-        return PostgresInspection.open(settings, settings.verifyTimeout().toMillis());
+        return PostgresInspection.open(settings);
     }
 
     @Override

@@ -6,12 +6,10 @@ import io.nemcon.xa.recovery.LedgerLocks;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the traces of each mode in PostgreSQL. */
@@ -39,21 +37,19 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
 
     @Override
     public boolean isReadOnlyServer(Connection connection) throws SQLException {
-        return texts(connection, "select pg_is_in_recovery()::text").contains("true");
+        return Queries.texts(connection, "select pg_is_in_recovery()::text").contains("true");
     }
 
     @Override
     public Tables tables(Mode mode, AdapterSettings settings, Connection connection) throws SQLException {
         if (mode == Mode.UNDO) {
-            List<String> usable = texts(connection, UNDO_LOG);
-            return usable.contains("true")
-                            || (!usable.isEmpty()
-                                    && !texts(connection, UNDO_LOG_WAS_USED).isEmpty())
+            List<String> usable = Queries.texts(connection, UNDO_LOG);
+            return usable.contains("true") || (!usable.isEmpty() && Queries.finds(connection, UNDO_LOG_WAS_USED))
                     ? Tables.PRESENT
                     : Tables.MISSING;
         }
         if (!hasPreparedView) {
-            texts(connection, PREPARED); // This fails on a compatible server without two-phase commit.
+            Queries.texts(connection, PREPARED); // This fails on a compatible server without two-phase commit.
             hasPreparedView = true;
         }
         return Tables.NOT_NEEDED;
@@ -64,7 +60,7 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
             throws SQLException {
         return mode == Mode.UNDO
                 ? new PostgresUndoLog().listUndecided(connection)
-                : texts(connection, PREPARED).stream()
+                : Queries.texts(connection, PREPARED).stream()
                         .map(gid -> new Listed(PostgresGid.parse(gid), gid, 0))
                         .toList();
     }
@@ -72,17 +68,6 @@ public final class PostgresRecoveryDialect implements RecoveryDialect {
     @Override
     public RecoverableResource recovery(Mode mode, AdapterSettings settings, Connection connection) {
         return mode == Mode.UNDO ? new UndoRecovery(settings, new PostgresUndoLog()) : new PostgresRecovery(settings);
-    }
-
-    private static List<String> texts(Connection connection, String query) throws SQLException {
-        List<String> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            while (rows.next()) {
-                found.add(rows.getString(1));
-            }
-        }
-        return found;
     }
 
     @Override

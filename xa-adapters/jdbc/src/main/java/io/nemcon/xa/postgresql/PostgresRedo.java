@@ -5,8 +5,8 @@ import io.nemcon.xa.redo.RedoDialect;
 import io.nemcon.xa.redo.TargetTable;
 import io.nemcon.xa.redo.TargetTable.IncompatibleTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -73,11 +73,8 @@ final class PostgresRedo implements RedoDialect {
     @Override
     public @Nullable String poolerTransactionSetUpSql(Connection connection) throws SQLException {
         PGConnection driver = connection.unwrap(PGConnection.class);
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select pg_catalog.pg_backend_pid()")) {
-            if (row.next() && row.getInt(1) == driver.getBackendPID()) {
-                return null;
-            }
+        if (Queries.matches(connection, "select " + Pooler.PID, row -> row.getInt(1) == driver.getBackendPID())) {
+            return null;
         }
         driver.setPrepareThreshold(0);
         return String.join(";", sessionSetUpSql()).replace("set ", "set local ");
@@ -87,11 +84,6 @@ final class PostgresRedo implements RedoDialect {
     public String describeDatabaseSql() {
         return "select format('PostgreSQL %s, cluster %s, database ''%s''', current_setting('server_version_num')::int / 10000,"
                 + " system_identifier, current_database()) from pg_control_system()";
-    }
-
-    @Override
-    public String undoLogTableName(String table) {
-        return "nemcon." + table;
     }
 
     /** Even if a superuser has created the table, the log's owner can write it, and all users of the schema can read it. */
@@ -166,16 +158,6 @@ final class PostgresRedo implements RedoDialect {
         return "select 1 where nemcon.is_copied(" + gtrid + ", " + bqual + ")";
     }
 
-    @Override
-    public String identicalTextSql(String text) {
-        return text + " is not distinct from ?";
-    }
-
-    @Override
-    public String overridingClause() {
-        return " overriding system value";
-    }
-
     /**
      * Does not wait for the disk at each commit: after a crash the run is repeated, and the last commit forces them
      * all.
@@ -203,55 +185,42 @@ final class PostgresRedo implements RedoDialect {
             throws SQLException, IncompatibleTableException {
         String name = quoted(table.schema()) + "." + quoted(table.name());
         Map<String, TargetTable.Column> columns = new HashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(TARGET)) {
-            statement.setString(1, name);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    String column = quoted(rows.getString(1));
-                    columns.put(
-                            rows.getString(1),
-                            new TargetTable.Column(
-                                    column,
-                                    column + "::text",
-                                    "cast(? as " + rows.getString(2) + ")",
-                                    rows.getBoolean(3),
-                                    rows.getBoolean(4),
-                                    false));
-                }
-            }
-        }
+        Queries.RowAction addColumn = row -> {
+            String column = quoted(row.getString(1));
+            String parameter = "cast(? as " + row.getString(2) + ")";
+            columns.put(
+                    row.getString(1),
+                    new TargetTable.Column(
+                            column, column + "::text", parameter, row.getBoolean(3), row.getBoolean(4), false));
+        };
+        Queries.forEach(connection, TARGET, addColumn, name);
         return TargetTable.of(table, name, columns);
     }
 
     /** Returns the deferrable keys: the server checks these by triggers, which are off here. */
     @Override
     public List<ConstraintCheck> extraConstraintChecks(Connection connection, TargetTable table) throws SQLException {
-        List<ConstraintCheck> rules = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(DEFERRABLE_KEYS)) {
-            statement.setString(1, table.name());
-            try (ResultSet keys = statement.executeQuery()) {
-                while (keys.next()) {
-                    List<Integer> columns = new ArrayList<>();
-                    List<String> conditions = new ArrayList<>();
-                    for (Object name : (Object[]) keys.getArray(2).getArray()) {
-                        int at = table.positionOf(quoted(String.valueOf(name)));
-                        if (at >= 0) {
-                            columns.add(at);
-                            conditions.add(table.columns().get(at).name() + " = "
-                                    + table.columns().get(at).parameterSql());
-                        }
-                    }
-                    rules.add(new ConstraintCheck(
-                            "another row has the same value for unique key " + keys.getString(1),
-                            "select 1 from " + table.name() + " where " + String.join(" and ", conditions)
-                                    + " having count(*) > 1",
-                            columns,
-                            columns,
-                            true));
-                }
+        return Queries.list(connection, DEFERRABLE_KEYS, key -> uniquenessCheck(table, key), table.name());
+    }
+
+    /** Returns the check for a row of {@link #DEFERRABLE_KEYS}. */
+    private ConstraintCheck uniquenessCheck(TargetTable table, ResultSet key) throws SQLException {
+        List<Integer> columns = new ArrayList<>();
+        List<String> conditions = new ArrayList<>();
+        for (Object name : (Object[]) key.getArray(2).getArray()) {
+            int at = table.positionOf(quoted(String.valueOf(name)));
+            if (at >= 0) {
+                columns.add(at);
+                conditions.add(table.columns().get(at).name() + " = "
+                        + table.columns().get(at).parameterSql());
             }
         }
-        return rules;
+        return new ConstraintCheck(
+                "another row has the same value for unique key " + key.getString(1),
+                "select 1 from " + table.name() + " where " + String.join(" and ", conditions) + " having count(*) > 1",
+                columns,
+                columns,
+                true);
     }
 
     @Override
@@ -259,14 +228,7 @@ final class PostgresRedo implements RedoDialect {
             throws SQLException {
         List<String> statements = new ArrayList<>();
         for (TargetTable table : touched) {
-            try (PreparedStatement statement = connection.prepareStatement(SEQUENCES)) {
-                statement.setString(1, table.name());
-                try (ResultSet rows = statement.executeQuery()) {
-                    while (rows.next()) {
-                        statements.add(advance(table, rows));
-                    }
-                }
-            }
+            Queries.forEach(connection, SEQUENCES, row -> statements.add(advance(table, row)), table.name());
         }
         statements.add(
                 "select setval('nemcon.image_seq', " + place + ") from nemcon.image_seq where last_value < " + place);
@@ -282,10 +244,5 @@ final class PostgresRedo implements RedoDialect {
                 + (ascending ? "max(" : "min(") + column + ")::bigint as last from " + table.name() + " where " + column
                 + " between " + found.getLong(4) + " and " + found.getLong(5) + ") used where s.last_value "
                 + (ascending ? "<" : ">") + " used.last or s.last_value = used.last and not s.is_called";
-    }
-
-    @Override
-    public String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

@@ -3,6 +3,7 @@ package io.nemcon.xa.postgresql;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.decision.ServerState.Standbys;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -156,10 +157,7 @@ final class PostgresServerState {
     }
 
     private static boolean hasRedoLog(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select 1 from nemcon.redo where shipping_until <> 0")) {
-            return row.next();
-        }
+        return Queries.finds(connection, "select 1 from nemcon.redo where shipping_until <> 0");
     }
 
     /** A pooler gives its clients process ids of its own. */

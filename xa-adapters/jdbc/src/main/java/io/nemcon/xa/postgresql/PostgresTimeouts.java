@@ -2,6 +2,7 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.timeouts.TimeoutDialect;
 import io.nemcon.xa.timeouts.TimeoutPolicy;
 import java.sql.Connection;
@@ -99,11 +100,10 @@ final class PostgresTimeouts implements TimeoutDialect, TimeoutDialect.OfTransac
     }
 
     private static PostgresTimeouts unsupported(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet limited = statement.executeQuery("select 1 where pg_catalog.current_setting("
-                        + "'idle_in_transaction_session_timeout')::interval between '1 ms' and '"
-                        + ACCEPTABLE_SECONDS + " s'")) {
-            return new PostgresTimeouts(limited.next() ? Support.NOT_NEEDED : Support.NONE);
+        String isLimited = "select 1 where pg_catalog.current_setting('idle_in_transaction_session_timeout')::interval"
+                + " between '1 ms' and '" + ACCEPTABLE_SECONDS + " s'";
+        try {
+            return new PostgresTimeouts(Queries.finds(connection, isLimited) ? Support.NOT_NEEDED : Support.NONE);
         } catch (SQLException refused) {
             if (connection.isClosed()) {
                 throw refused;

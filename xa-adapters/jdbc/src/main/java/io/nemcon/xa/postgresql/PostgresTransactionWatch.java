@@ -1,9 +1,9 @@
 package io.nemcon.xa.postgresql;
 
 import io.nemcon.xa.local.TransactionWatch;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a local transaction of a PostgreSQL that is reached with plain JDBC. Thread-safe. */
@@ -62,9 +62,7 @@ final class PostgresTransactionWatch implements TransactionWatch {
     @Override
     public void requireCommittable() throws SQLException {
         if (mayBeAborted) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("select 1");
-            }
+            Queries.execute(connection, "select 1");
         }
     }
 }

@@ -6,7 +6,9 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.postgresql.undo.PostgresUndoSchema;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog;
 import io.nemcon.xa.undo.install.UndoSchema;
@@ -49,25 +51,16 @@ final class PostgresUndoLog implements UndoLog {
     /** Whether that oid has changed since the position was last asked for, as it does when a dump is restored. */
     private volatile boolean hasOtherOid;
 
-    private interface Answer<T> {
-        T read(ResultSet rows) throws SQLException;
-    }
-
     /** Calls a function for one branch. */
-    private static <T> T about(Connection connection, String call, BranchId branch, Answer<T> answer)
+    private static <T> T about(Connection connection, String call, BranchId branch, Queries.RowReader<T> answer)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("select " + call)) {
-            statement.setBytes(1, branch.gtrid().toBytes());
-            statement.setBytes(2, branch.bqual());
-            try (ResultSet rows = statement.executeQuery()) {
-                rows.next();
-                return answer.read(rows);
-            }
-        }
+        return Queries.single(
+                connection, "select " + call, answer, branch.gtrid().toBytes(), branch.bqual());
     }
 
     /** Calls a function for many branches. */
-    private static <T> T aboutAll(Connection connection, String function, List<BranchId> branches, Answer<T> answer)
+    private static <T> T aboutAll(
+            Connection connection, String function, List<BranchId> branches, Queries.RowReader<T> answer)
             throws SQLException {
         byte[][] gtrids = new byte[branches.size()][];
         byte[][] bquals = new byte[branches.size()][];
@@ -75,24 +68,22 @@ final class PostgresUndoLog implements UndoLog {
             gtrids[i] = branches.get(i).gtrid().toBytes();
             bquals[i] = branches.get(i).bqual();
         }
-        try (PreparedStatement statement = connection.prepareStatement("select " + function + "(?, ?)")) {
-            statement.setArray(1, connection.createArrayOf("bytea", gtrids));
-            statement.setArray(2, connection.createArrayOf("bytea", bquals));
-            try (ResultSet rows = statement.executeQuery()) {
-                rows.next();
-                return answer.read(rows);
-            }
-        }
+        return Queries.single(
+                connection,
+                "select " + function + "(?, ?)",
+                answer,
+                connection.createArrayOf("bytea", gtrids),
+                connection.createArrayOf("bytea", bquals));
     }
 
-    private static State state(ResultSet rows) throws SQLException {
+    private static UndoState state(ResultSet rows) throws SQLException {
         String letter = rows.getString(1);
         return switch (letter == null ? "" : letter) {
-            case "V" -> State.VOTED;
-            case "U" -> State.UNDOING;
-            case "C" -> State.COMMITTED;
-            case "R" -> State.UNDONE;
-            default -> State.ABSENT;
+            case "V" -> UndoState.VOTED;
+            case "U" -> UndoState.UNDOING;
+            case "C" -> UndoState.COMMITTED;
+            case "R" -> UndoState.UNDONE;
+            default -> UndoState.ABSENT;
         };
     }
 
@@ -128,21 +119,15 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     private static List<Listed> open(Connection connection, String function) throws SQLException {
-        List<Listed> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select gtrid, bqual, age_ms from nemcon." + function + "()")) {
-            while (rows.next()) {
-                BranchId branch = branch(rows);
-                HexFormat hex = HexFormat.of();
-                String text = hex.formatHex(rows.getBytes(1)) + "-" + hex.formatHex(rows.getBytes(2));
-                found.add(new Listed(branch, text, Math.max(0, rows.getLong(3))));
-            }
-        }
-        return found;
+        return Queries.list(connection, "select gtrid, bqual, age_ms from nemcon." + function + "()", row -> {
+            HexFormat hex = HexFormat.of();
+            String text = hex.formatHex(row.getBytes(1)) + "-" + hex.formatHex(row.getBytes(2));
+            return new Listed(branch(row), text, Math.max(0, row.getLong(3)));
+        });
     }
 
     @Override
-    public State stateOf(Connection connection, BranchId branch) throws SQLException {
+    public UndoState stateOf(Connection connection, BranchId branch) throws SQLException {
         return about(connection, "nemcon.state_of(?, ?)", branch, PostgresUndoLog::state);
     }
 
@@ -152,9 +137,9 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     @Override
-    public State undo(Connection connection, BranchId branch) throws SQLException {
-        State state = about(connection, "nemcon.start_undo(?, ?)", branch, PostgresUndoLog::state);
-        if (state != State.UNDOING) {
+    public UndoState undo(Connection connection, BranchId branch) throws SQLException {
+        UndoState state = about(connection, "nemcon.start_undo(?, ?)", branch, PostgresUndoLog::state);
+        if (state != UndoState.UNDOING) {
             return state;
         }
         try {
@@ -180,8 +165,8 @@ final class PostgresUndoLog implements UndoLog {
 
     @Override
     public List<String> undoSkippingConflicts(Connection connection, BranchId branch) throws SQLException {
-        State state = about(connection, "nemcon.start_undo(?, ?)", branch, PostgresUndoLog::state);
-        if (state != State.UNDOING) {
+        UndoState state = about(connection, "nemcon.start_undo(?, ?)", branch, PostgresUndoLog::state);
+        if (state != UndoState.UNDOING) {
             return List.of();
         }
         return about(connection, "nemcon.undo(?, ?, true)", branch, rows -> {
@@ -199,10 +184,11 @@ final class PostgresUndoLog implements UndoLog {
         long last = -1;
         try (PreparedStatement statement =
                 connection.prepareStatement("select gtrid, bqual, age_ms, place from nemcon.ended_branches(?, ?, ?)")) {
-            statement.setBytes(
-                    1, ByteBuffer.allocate(Long.BYTES).putLong(group.bits()).array());
-            statement.setLong(2, place);
-            statement.setInt(3, max);
+            Queries.bind(
+                    statement,
+                    ByteBuffer.allocate(Long.BYTES).putLong(group.bits()).array(),
+                    place,
+                    max);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     BranchId branch = branch(rows);
@@ -224,13 +210,7 @@ final class PostgresUndoLog implements UndoLog {
 
     @Override
     public int purgeExpired(Connection connection, int max) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("select nemcon.clean(?)")) {
-            statement.setInt(1, max);
-            try (ResultSet rows = statement.executeQuery()) {
-                rows.next();
-                return rows.getInt(1);
-            }
-        }
+        return Queries.single(connection, "select nemcon.clean(?)", row -> row.getInt(1), max);
     }
 
     /** Branches that are over block nobody here, so none is counted as unclean. */
@@ -255,7 +235,7 @@ final class PostgresUndoLog implements UndoLog {
      */
     boolean takesOthersAlong(Connection connection) throws SQLException {
         return "t"
-                .equals(text(
+                .equals(Queries.text(
                         connection,
                         "select to_regprocedure('nemcon.vote(bytea,bytea,boolean,bytea[])') is not null"
                                 + " and current_setting('default_transaction_isolation') = 'read committed'"
@@ -268,53 +248,16 @@ final class PostgresUndoLog implements UndoLog {
     }
 
     @Override
-    public boolean canDetectRestore() {
-        return true;
-    }
-
-    @Override
     public Position<SQLException> positionReader(Connection connection) {
-        PostgresIdentity.Answers server = question -> text(connection, question);
-        Position<SQLException> plain = new Position<>() {
-            @Override
-            public long run() throws SQLException {
-                return PostgresIdentity.runOf(server);
-            }
-
-            @Override
-            public long take() throws SQLException {
-                return Long.parseLong(String.valueOf(server.to("select pg_current_xact_id()::text")));
-            }
-
-            @Override
-            public String database() throws SQLException {
-                return PostgresIdentity.wordsOf(server);
-            }
-
-            @Override
-            public boolean succeeds(String before) throws SQLException {
-                return PostgresIdentity.succeeds(server, before);
-            }
-
-            @Override
-            public String lostCommit(long timeline, long position) throws SQLException {
-                return NewestCommit.lostBy(server, timeline, position);
-            }
-        };
+        PostgresIdentity.Answers server = question -> Queries.text(connection, question);
         hasOtherOid = false;
-        return new UndoPosition(plain, server);
+        // An agent commits no work of its own, so it has no newest commit to miss.
+        return new UndoPosition(new PostgresPosition(server, new NewestCommit()), server);
     }
 
     @Override
     public boolean isRestoreCheckDue() {
         return hasOtherOid;
-    }
-
-    private static @Nullable String text(Connection connection, String question) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(question)) {
-            return rows.next() ? rows.getString(1) : null;
-        }
     }
 
     @Override

@@ -2,12 +2,11 @@ package io.nemcon.xa.postgresql;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.failover.CommitMarkers;
-import io.nemcon.xa.undo.UndoLog;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's transaction ids, which show a process's last commits in place of rows. Thread-safe. */
@@ -39,10 +38,10 @@ record TransactionIdMarkers(NewestCommit newestCommit) implements CommitMarkers 
     @Override
     public boolean proves(Connection connection, BranchId branch, Witness witness) throws SQLException {
         if (witness.isUndo()) {
-            return new PostgresUndoLog().stateOf(connection, branch) != UndoLog.State.ABSENT;
+            return new PostgresUndoLog().stateOf(connection, branch) != UndoState.ABSENT;
         }
         return CommitMarkers.super.proves(connection, branch, witness)
-                && newestCommit.wasReachedBy(query -> text(connection, query));
+                && newestCommit.wasReachedBy(query -> Queries.text(connection, query));
     }
 
     /** An id is lost only together with its server, and each new server is checked before a step runs on it. */
@@ -55,22 +54,15 @@ record TransactionIdMarkers(NewestCommit newestCommit) implements CommitMarkers 
     @Override
     public @Nullable Absence absenceOf(Connection connection, BranchId branch, Witness witness) throws SQLException {
         String gid = PostgresGid.quoted(PostgresGid.of(branch));
-        if (text(connection, "select 1 from pg_catalog.pg_prepared_xacts where gid = " + gid) != null) {
+        if (Queries.text(connection, "select 1 from pg_catalog.pg_prepared_xacts where gid = " + gid) != null) {
             return Absence.PREPARED;
         }
-        String status =
-                PostgresFunctions.ifAvailable(query -> text(connection, query), STATUS.formatted(idOf(witness)));
+        String status = PostgresFunctions.ifAvailable(
+                query -> Queries.text(connection, query), STATUS.formatted(idOf(witness)));
         return switch (status) {
             case null -> Absence.PURGED;
             case "committed" -> null;
             default -> Absence.LOST;
         };
-    }
-
-    private static @Nullable String text(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : null;
-        }
     }
 }

@@ -4,10 +4,9 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.redo.Redo.Presence;
 import io.nemcon.xa.redo.file.ChangedBranch;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,16 +92,14 @@ final class BranchLookup {
                 .distinct()
                 .collect(Collectors.joining(", "));
         Map<BranchId, Marker> markers = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select gtrid, bqual, state, " + dialect.epochMsSql("since")
-                        + " from " + dialect.undoLogTableName("branch") + " where gtrid in (" + gtrids + ")")) {
-            while (rows.next()) {
-                BranchId id = BranchId.fromBytes(Gtrid.FORMAT_ID, rows.getBytes(1), rows.getBytes(2));
-                if (id != null) {
-                    markers.put(id, new Marker(parsePresence(String.valueOf(rows.getString(3))), rows.getLong(4)));
-                }
+        String query = "select gtrid, bqual, state, " + dialect.epochMsSql("since") + " from "
+                + dialect.undoLogTableName("branch") + " where gtrid in (" + gtrids + ")";
+        Queries.forEach(connection, query, row -> {
+            BranchId id = BranchId.fromBytes(Gtrid.FORMAT_ID, row.getBytes(1), row.getBytes(2));
+            if (id != null) {
+                markers.put(id, new Marker(parsePresence(String.valueOf(row.getString(3))), row.getLong(4)));
             }
-        }
+        });
         return markers;
     }
 
@@ -115,9 +112,7 @@ final class BranchLookup {
     }
 
     private long readPurgeWatermark() throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select floor from " + dialect.undoLogTableName("redo"))) {
-            return row.next() ? row.getLong(1) : 0;
-        }
+        return Queries.first(connection, "select floor from " + dialect.undoLogTableName("redo"), row -> row.getLong(1))
+                .orElse(0L);
     }
 }

@@ -2,10 +2,9 @@ package io.nemcon.xa.redo;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.spi.Trials;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -64,10 +63,9 @@ public final class LeftReports {
     }
 
     private static boolean queryNeverHadRedoLog(Connection connection, RedoDialect dialect) {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(
-                        "select 1 from " + dialect.undoLogTableName("redo") + " where shipping_until = 0")) {
-            return row.next();
+        try {
+            return Queries.finds(
+                    connection, "select 1 from " + dialect.undoLogTableName("redo") + " where shipping_until = 0");
         } catch (SQLException unknown) {
             LOG.debug("could not determine whether this database has ever had a redo log", unknown);
             return false;
@@ -75,10 +73,11 @@ public final class LeftReports {
     }
 
     private static boolean isRedoShippingActive(Connection connection, RedoDialect dialect) {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select 1 from " + dialect.undoLogTableName("redo")
-                        + " where shipping_until > " + dialect.nowMsSql())) {
-            return row.next();
+        try {
+            return Queries.finds(
+                    connection,
+                    "select 1 from " + dialect.undoLogTableName("redo") + " where shipping_until > "
+                            + dialect.nowMsSql());
         } catch (SQLException unknown) {
             LOG.debug("could not determine whether an agent is writing a redo log for this database", unknown);
             return false;
@@ -95,10 +94,11 @@ public final class LeftReports {
         if (dialect == null || Trials.isTrial(branch) || !isRedoShippingActive(connection, dialect)) {
             return false;
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(dialect.selectShippedBranchSql(
-                        dialect.binaryLiteral(branch.gtrid().toBytes()), dialect.binaryLiteral(branch.bqual())))) {
-            return !row.next();
+        try {
+            return !Queries.finds(
+                    connection,
+                    dialect.selectShippedBranchSql(
+                            dialect.binaryLiteral(branch.gtrid().toBytes()), dialect.binaryLiteral(branch.bqual())));
         } catch (SQLException noRight) {
             LOG.debug("could not determine whether the changes of {} were copied to the redo log", branch, noRight);
             // The branch counts as not yet copied while the shipping lease lasts. If the agent has died, the lease

@@ -1,10 +1,9 @@
 package io.nemcon.xa.redo;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,22 +64,16 @@ final class LostBranchTable {
                     e.getSQLState(),
                     e);
         }
-        for (String statement : dialect.afterCreateTableSql(name)) {
-            execute(statement);
-        }
+        Queries.executeEach(connection, dialect.afterCreateTableSql(name));
     }
 
     Map<BranchId, Entry> find(List<BranchId> branches) throws SQLException {
         Map<BranchId, Entry> entries = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "select branch, replayed, search_complete from " + name + where(branches))) {
-            while (rows.next()) {
-                entries.put(
-                        Objects.requireNonNull(BranchId.parse(rows.getString(1))),
-                        new Entry(rows.getBoolean(2), rows.getBoolean(3)));
-            }
-        }
+        String query = "select branch, replayed, search_complete from " + name + where(branches);
+        Queries.forEach(connection, query, row -> {
+            BranchId branch = Objects.requireNonNull(BranchId.parse(row.getString(1)));
+            entries.put(branch, new Entry(row.getBoolean(2), row.getBoolean(3)));
+        });
         return entries;
     }
 
@@ -110,8 +103,6 @@ final class LostBranchTable {
     }
 
     private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Queries.execute(connection, sql);
     }
 }

@@ -4,11 +4,10 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.RedoFiles;
+import io.nemcon.xa.sql.Queries;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,9 +92,7 @@ public final class Redo implements AutoCloseable {
         }
         this.dialect = urlDialect.forServer(connection);
         this.connection = connection;
-        for (String statement : urlDialect.sessionSetUpSql()) {
-            execute(statement);
-        }
+        Queries.executeEach(connection, urlDialect.sessionSetUpSql());
     }
 
     /** Returns a description of the database for messages, which may be empty. */
@@ -103,10 +100,8 @@ public final class Redo implements AutoCloseable {
         if (dialect.describeDatabaseSql().isEmpty()) {
             return "";
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(dialect.describeDatabaseSql())) {
-            return row.next() ? String.valueOf(row.getString(1)) : "";
-        }
+        return Queries.first(connection, dialect.describeDatabaseSql(), row -> String.valueOf(row.getString(1)))
+                .orElse("");
     }
 
     /** Returns the state of these branches in the database. */
@@ -159,9 +154,7 @@ public final class Redo implements AutoCloseable {
         if (!dryRun) {
             recordLoss(lost);
         }
-        for (String statement : dialect.beforeReplaySql()) {
-            execute(statement);
-        }
+        Queries.executeEach(connection, dialect.beforeReplaySql());
         connection.setAutoCommit(false);
         try (RowWriter writer = new RowWriter(connection, dialect)) {
             RedoReplay run =
@@ -171,9 +164,7 @@ public final class Redo implements AutoCloseable {
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);
-            for (String statement : dialect.afterReplaySql()) {
-                execute(statement);
-            }
+            Queries.executeEach(connection, dialect.afterReplaySql());
         }
     }
 
@@ -195,12 +186,6 @@ public final class Redo implements AutoCloseable {
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);
-        }
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 

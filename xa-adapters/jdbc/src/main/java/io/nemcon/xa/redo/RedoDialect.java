@@ -5,6 +5,7 @@ import io.nemcon.xa.redo.file.ChangedTable;
 import io.nemcon.xa.spi.Adapters;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,9 @@ public interface RedoDialect {
     String describeDatabaseSql();
 
     /** Returns the name of one of the undo log's own tables, such as {@code branch}. */
-    String undoLogTableName(String table);
+    default String undoLogTableName(String table) {
+        return "nemcon." + table;
+    }
 
     /** Returns the statements that give a new table of the undo log the owner and the options of the other ones. */
     default List<String> afterCreateTableSql(String tableName) {
@@ -65,14 +68,18 @@ public interface RedoDialect {
     String epochMsSql(String column);
 
     /** Returns the SQL condition that a row's {@code tx} column is one of these branch numbers. */
-    String branchFilterSql(List<String> branchNumbers);
+    default String branchFilterSql(List<String> branchNumbers) {
+        return "tx in (" + String.join(", ", branchNumbers) + ")";
+    }
 
     /** Returns the SQL condition that a row of an image table belongs to one of these branches. */
     default String imageFilterSql(List<String> branchNumbers) {
         return branchFilterSql(branchNumbers);
     }
 
-    String binaryLiteral(byte[] value);
+    default String binaryLiteral(byte[] value) {
+        return "x'" + HexFormat.of().formatHex(value) + "'";
+    }
 
     /**
      * Returns the INSERT that records a replayed branch as committed and shipped at the current time. It runs in the
@@ -98,16 +105,22 @@ public interface RedoDialect {
      * Returns the SQL condition that a text expression is identical to a parameter, which may be null. Equality under a
      * collation is not enough.
      */
-    String identicalTextSql(String text);
+    default String identicalTextSql(String text) {
+        return text + " is not distinct from ?";
+    }
 
     /** Returns the clause after an INSERT's column list that allows it to set identity columns. May be empty. */
-    String overridingClause();
+    default String overridingClause() {
+        return " overriding system value";
+    }
 
     /**
      * Returns the statements to run at the start of each local transaction of a replay. Where possible they disable
      * triggers, because the triggers' effects are among the recorded changes.
      */
-    List<String> replayTransactionSetUpSql();
+    default List<String> replayTransactionSetUpSql() {
+        return List.of();
+    }
 
     /** Adds the remedy to an error of {@link #replayTransactionSetUpSql}, if one is known. */
     default SQLException explainSetUpFailure(SQLException error) {
@@ -138,7 +151,9 @@ public interface RedoDialect {
     }
 
     /** Quotes a name as an SQL identifier. */
-    String quoted(String name);
+    default String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
 
     /**
      * Returns the statements that advance sequences and identity columns after a replay, so that values in use are not

@@ -4,11 +4,11 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.redo.Redo.Presence;
 import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.ChangedRow;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,9 +122,7 @@ final class RedoReplay {
 
     private void setUpTransaction() throws SQLException {
         try {
-            for (String statement : dialect.replayTransactionSetUpSql()) {
-                execute(statement);
-            }
+            Queries.executeEach(connection, dialect.replayTransactionSetUpSql());
         } catch (SQLException e) {
             throw dialect.explainSetUpFailure(e);
         }
@@ -201,7 +199,7 @@ final class RedoReplay {
         byte[] gtrid = branch.id().gtrid().toBytes();
         byte[] bqual = branch.id().bqual();
         if (presence == Presence.UNDECIDED) {
-            execute(dialect.commitBranchSql(gtrid, bqual));
+            Queries.execute(connection, dialect.commitBranchSql(gtrid, bqual));
             return;
         }
         PreparedStatement statement = insertBranchStatement;
@@ -249,15 +247,8 @@ final class RedoReplay {
         if (dryRun) {
             return;
         }
-        for (String statement : dialect.advanceSequencesSql(connection, writer.touchedTables(), highestPrepareOrder)) {
-            execute(statement);
-        }
+        Queries.executeEach(
+                connection, dialect.advanceSequencesSql(connection, writer.touchedTables(), highestPrepareOrder));
         connection.commit();
-    }
-
-    private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
     }
 }

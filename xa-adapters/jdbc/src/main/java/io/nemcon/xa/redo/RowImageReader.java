@@ -6,13 +6,14 @@ import io.nemcon.xa.redo.RedoDialect.ImageTable;
 import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.ChangedRow;
 import io.nemcon.xa.redo.file.RedoFolder;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,7 @@ final class RowImageReader implements RedoFolder.Source<SQLException> {
         this.dialect = dialect;
         this.transactionSetUpSql = dialect.poolerTransactionSetUpSql(connection);
         if (transactionSetUpSql == null) {
-            for (String statement : dialect.sessionSetUpSql()) {
-                execute(statement);
-            }
+            Queries.executeEach(connection, dialect.sessionSetUpSql());
         }
     }
 
@@ -54,27 +53,18 @@ final class RowImageReader implements RedoFolder.Source<SQLException> {
      * prepared.
      */
     List<CommittedBranch> readUnshippedBranches(int max) throws SQLException {
-        List<CommittedBranch> branches = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select tx, gtrid, bqual, place, application, "
-                        + dialect.epochMsSql("since") + " from " + dialect.undoLogTableName("branch")
-                        + " where shipped = 0 and state in ('C', 'O') order by shipped, place limit " + max)) {
-            while (rows.next()) {
-                BranchId id = BranchId.fromBytes(Gtrid.FORMAT_ID, rows.getBytes(2), rows.getBytes(3));
-                if (id == null) {
-                    throw new SQLException("branch " + rows.getString(1) + " in the table of captured branches has an"
-                            + " id that is not a Nemcon branch id");
-                }
-                String application = rows.getString(5);
-                branches.add(new CommittedBranch(
-                        rows.getString(1),
-                        id,
-                        rows.getLong(4),
-                        application == null ? "" : application,
-                        rows.getLong(6)));
+        String query = "select tx, gtrid, bqual, place, application, " + dialect.epochMsSql("since") + " from "
+                + dialect.undoLogTableName("branch")
+                + " where shipped = 0 and state in ('C', 'O') order by shipped, place limit " + max;
+        return Queries.list(connection, query, row -> {
+            BranchId id = BranchId.fromBytes(Gtrid.FORMAT_ID, row.getBytes(2), row.getBytes(3));
+            if (id == null) {
+                throw new SQLException("branch " + row.getString(1) + " in the table of captured branches has an"
+                        + " id that is not a Nemcon branch id");
             }
-        }
-        return branches;
+            String application = Objects.requireNonNullElse(row.getString(5), "");
+            return new CommittedBranch(row.getString(1), id, row.getLong(4), application, row.getLong(6));
+        });
     }
 
     /**
@@ -99,16 +89,12 @@ final class RowImageReader implements RedoFolder.Source<SQLException> {
         String branchCondition = dialect.imageFilterSql(
                 branches.stream().map(CommittedBranch::branchNumber).toList());
         for (ImageTable table : dialect.imageTables(connection)) {
-            try (Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery("select tx, seq, op, "
-                            + String.join(", ", table.oldValuesSql())
-                            + ", " + String.join(", ", table.newValuesSql()) + " from " + table.imageTableName()
-                            + " where " + branchCondition
-                            + " and seq > " + afterSequence + " and op in ('I', 'U', 'D') order by seq limit " + max)) {
-                while (rows.next()) {
-                    changes.add(toChange(table, rows));
-                }
-            }
+            String query = "select tx, seq, op, "
+                    + String.join(", ", table.oldValuesSql())
+                    + ", " + String.join(", ", table.newValuesSql()) + " from " + table.imageTableName()
+                    + " where " + branchCondition
+                    + " and seq > " + afterSequence + " and op in ('I', 'U', 'D') order by seq limit " + max;
+            Queries.forEach(connection, query, row -> changes.add(toChange(table, row)));
         }
         changes.sort(Comparator.comparingLong(Change::sequence));
         return changes.size() > max ? changes.subList(0, max) : changes;
@@ -196,15 +182,11 @@ final class RowImageReader implements RedoFolder.Source<SQLException> {
     }
 
     private void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Queries.execute(connection, sql);
     }
 
     private String queryString(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            return row.next() ? String.valueOf(row.getString(1)) : "";
-        }
+        return Queries.first(connection, sql, row -> String.valueOf(row.getString(1)))
+                .orElse("");
     }
 }

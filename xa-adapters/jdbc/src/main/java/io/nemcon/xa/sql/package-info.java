@@ -1,4 +1,4 @@
-/** Reads SQL from the resource files of a database's folder. Imports no other package of the adapters. */
+/** Runs SQL statements, and reads them from resource files. Imports no other package, so every package may import it. */
 @NullMarked
 package io.nemcon.xa.sql;
 

@@ -3,12 +3,12 @@ package io.nemcon.xa.timeouts;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.handle.ConnectionMap;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.timeouts.TimeoutDialect.Reach;
 import io.nemcon.xa.timeouts.TimeoutDialect.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
-import java.sql.Statement;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -123,8 +123,8 @@ final class SessionTimeouts {
             if (switched) {
                 driver.setAutoCommit(true);
             }
-            try (Statement statement = driver.createStatement()) {
-                statement.execute(sql);
+            try {
+                Queries.execute(driver, sql);
             } catch (SQLException e) { // A server that ends a session gives its own reason as the SQLSTATE.
                 throw driver.isClosed() ? new SQLNonTransientConnectionException(e.getMessage(), "08006", e) : e;
             }

@@ -5,6 +5,7 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Decision;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.engine.BranchStatus;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.undo.Settler.Settled;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -280,7 +281,7 @@ final class AsyncPhaseTwo {
         for (PendingCommit pending : piggybacked.commits) {
             completeCommit(
                     pending,
-                    UndoCommands.statusOf(pending.branch, new Settled(UndoLog.State.COMMITTED, reportedByAgent))
+                    UndoCommands.statusOf(pending.branch, new Settled(UndoState.COMMITTED, reportedByAgent))
                             .asEndOf(pending.branch, Decision.COMMIT));
         }
     }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo;
 
+import io.nemcon.xa.decision.AgentsDecisions.Task;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.spi.SharedSession;
@@ -30,12 +31,7 @@ final class AuxiliaryConnection implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** A database call that returns a result. */
-    interface SqlCall<T> {
-        T run(Connection connection) throws SQLException;
-    }
-
-    <T> T execute(SqlCall<T> call) throws SQLException {
+    <T> T execute(Task<T> call) throws SQLException {
         SharedSession session = SharedSession.NOT_SHARED;
         try {
             Connection kept = connection;

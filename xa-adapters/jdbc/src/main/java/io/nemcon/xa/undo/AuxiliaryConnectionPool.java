@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo;
 
+import io.nemcon.xa.decision.AgentsDecisions.Task;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.SideConnections;
 import java.sql.SQLException;
@@ -32,19 +33,18 @@ final class AuxiliaryConnectionPool implements AutoCloseable {
         this.settings = settings;
     }
 
-    <T> T execute(AuxiliaryConnection.SqlCall<T> call) throws SQLException {
+    <T> T execute(Task<T> call) throws SQLException {
         return executeAndRelease(borrow(), call);
     }
 
     /**
      * For use after a connection was lost, because the same fault may have left the idle connections unresponsive too.
      */
-    <T> T executeOnNewConnection(AuxiliaryConnection.SqlCall<T> call) throws SQLException {
+    <T> T executeOnNewConnection(Task<T> call) throws SQLException {
         return executeAndRelease(new AuxiliaryConnection(settings, undoLog, SideConnections.Purpose.UNDO), call);
     }
 
-    private <T> T executeAndRelease(AuxiliaryConnection borrowed, AuxiliaryConnection.SqlCall<T> call)
-            throws SQLException {
+    private <T> T executeAndRelease(AuxiliaryConnection borrowed, Task<T> call) throws SQLException {
         try {
             return borrowed.execute(call);
         } finally {

@@ -1,7 +1,7 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.undo.UndoLog.State;
+import io.nemcon.xa.engine.UndoState;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -27,14 +27,14 @@ final class CheckedUndo {
      * Checks the undo log, and then calls {@link UndoLog#undo}. Returns a final state only once the synchronous standby
      * has it. Otherwise a failover could bring undone work back, or lose a one-phase commit that was found here.
      */
-    State undo(Connection connection, BranchId branch) throws SQLException {
+    UndoState undo(Connection connection, BranchId branch) throws SQLException {
         String damage = undoLog.describeDamage(connection);
-        if (!damage.isEmpty() && undoLog.stateOf(connection, branch) != State.ABSENT) {
+        if (!damage.isEmpty() && undoLog.stateOf(connection, branch) != UndoState.ABSENT) {
             throw new SQLException(
                     "the branch can't be undone while the undo log is damaged: " + damage, DAMAGED_LOG_SQL_STATE);
         }
-        State state = undoLog.undo(connection, branch);
-        if (state == State.UNDONE || state == State.COMMITTED) {
+        UndoState state = undoLog.undo(connection, branch);
+        if (state == UndoState.UNDONE || state == UndoState.COMMITTED) {
             undoLog.awaitStandby(connection);
         }
         return state;

@@ -1,10 +1,10 @@
 package io.nemcon.xa.undo;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.SideConnections;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class Settler implements AutoCloseable {
      * @param reportedByAgent whether the recovery agent has to report the branch as finished, because it first copies
      *     the branch's changes to the redo log
      */
-    public record Settled(State state, boolean reportedByAgent) {}
+    public record Settled(UndoState state, boolean reportedByAgent) {}
 
     /** The branches to commit, and the thread that waits for the result. */
     private static final class CommitRequest {
@@ -206,7 +206,8 @@ public final class Settler implements AutoCloseable {
         boolean reportedByAgent = isCompletionReportedByAgent(open);
         List<Settled> results = new ArrayList<>();
         for (BranchId branch : branches) {
-            results.add(new Settled(allCommitted ? State.COMMITTED : undoLog.stateOf(open, branch), reportedByAgent));
+            results.add(
+                    new Settled(allCommitted ? UndoState.COMMITTED : undoLog.stateOf(open, branch), reportedByAgent));
         }
         return results;
     }

@@ -133,7 +133,7 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
                 asyncPhaseTwo.takeCommitsToPiggyback(session.piggybackedCommitsMax());
         boolean committed = false;
         try {
-            committed = sendLocalCommit(localCommit, piggybacked.branches());
+            committed = localCommit.send(piggybacked.branches());
         } finally {
             asyncPhaseTwo.onPrepareCompleted();
             if (!committed) {
@@ -146,10 +146,6 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
         if (committed && !piggybacked.isEmpty()) {
             asyncPhaseTwo.onPiggybackCommitted(piggybacked, isCompletionReportedByAgent());
         }
-    }
-
-    private static boolean sendLocalCommit(LocalCommit localCommit, List<BranchId> piggybacked) throws SQLException {
-        return localCommit.send(piggybacked);
     }
 
     private boolean isCompletionReportedByAgent() {
@@ -215,18 +211,18 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
     public UndoState undo(boolean endSession) throws SQLException {
         CheckedUndo undo = new CheckedUndo(undoLog);
         if (endSession) {
-            return stateOf(batchCommitter.undoConnections().executeOnNewConnection(other -> {
+            return batchCommitter.undoConnections().executeOnNewConnection(other -> {
                 session.terminateOnServer(other);
                 return undo.undo(other, id);
-            }));
+            });
         }
         Connection own = undoTriedOnOwnConnection ? null : session.idleConnection();
         if (own == null) {
-            return stateOf(batchCommitter.undoConnections().execute(other -> undo.undo(other, id)));
+            return batchCommitter.undoConnections().execute(other -> undo.undo(other, id));
         }
         undoTriedOnOwnConnection = true;
         try {
-            return stateOf(DriverCalls.answer(() -> undo.undo(own, id)));
+            return DriverCalls.answer(() -> undo.undo(own, id));
         } catch (SQLException e) {
             connectionStateUnknown = !undoLog.isRejectedByServer(e) && !needsOperator(e);
             throw e;
@@ -298,19 +294,13 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
         return settings.name() + " (undo mode, " + id + ", " + session.describe() + ")";
     }
 
-    static UndoState stateOf(UndoLog.State state) {
-        return UndoState.valueOf(state.name());
-    }
-
     /**
      * Converts the result of phase two to a branch status. Diagnostic trial branches are never left to the recovery
      * agent, because they are not reported to the coordinator.
      */
     static BranchStatus statusOf(BranchId branch, Settler.Settled result) {
         boolean reportedByAgent =
-                result.state() == UndoLog.State.COMMITTED && result.reportedByAgent() && !Trials.isTrial(branch);
-        return reportedByAgent
-                ? BranchStatus.LEFT_TO_AGENT
-                : stateOf(result.state()).afterCommit();
+                result.state() == UndoState.COMMITTED && result.reportedByAgent() && !Trials.isTrial(branch);
+        return reportedByAgent ? BranchStatus.LEFT_TO_AGENT : result.state().afterCommit();
     }
 }

@@ -2,6 +2,7 @@ package io.nemcon.xa.undo;
 
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.decision.AgentsDecisions.Task;
 import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
@@ -21,32 +22,15 @@ import org.slf4j.LoggerFactory;
 /**
  * The diagnostic probe for a database in undo mode. It runs the checks of two-phase mode, except that the database need
  * not support prepare, and also checks that the undo log is intact.
+ *
+ * @param twoPhaseProbe the probe for the same database in two-phase mode, to which most calls are delegated
  */
-public final class UndoExaminee implements Examinee {
+public record UndoExaminee(AdapterSettings settings, Examinee twoPhaseProbe, UndoSchema schema, UndoLog undoLog)
+        implements Examinee {
 
     private static final Logger LOG = LoggerFactory.getLogger(UndoExaminee.class);
 
     static final String UNDO_LOG_CHECK_NAME = "undo log";
-
-    private final AdapterSettings settings;
-    private final Examinee twoPhaseProbe;
-    private final UndoSchema schema;
-    private final UndoLog undoLog;
-
-    /**
-     * @param twoPhaseProbe the probe for the same database in two-phase mode, to which most calls are delegated
-     */
-    public UndoExaminee(AdapterSettings settings, Examinee twoPhaseProbe, UndoSchema schema, UndoLog undoLog) {
-        this.settings = settings;
-        this.twoPhaseProbe = twoPhaseProbe;
-        this.schema = schema;
-        this.undoLog = undoLog;
-    }
-
-    /** A database call that returns a result. */
-    private interface SqlCall<T> {
-        T run(Connection connection) throws SQLException;
-    }
 
     @Override
     public CommitMode mode() {
@@ -108,7 +92,7 @@ public final class UndoExaminee implements Examinee {
                 UndoCommandLine.addressed(one.mend(), settings.url()));
     }
 
-    private <T> T withNewConnection(SqlCall<T> call) throws SQLException {
+    private <T> T withNewConnection(Task<T> call) throws SQLException {
         try (Connection connection = settings.connect(settings.verifyTimeout().toMillis())) {
             return call.run(connection);
         }

@@ -6,11 +6,10 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.engine.UndoState;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Access to the undo log inside one database, in that database's SQL. The caller passes each connection in auto-commit
@@ -26,16 +25,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public interface UndoLog {
-
-    /** The state of a branch according to its row in the undo log. VOTED means prepared. */
-    enum State {
-        /** The branch has no row. It was never prepared, or finished so long ago that its row was purged. */
-        ABSENT,
-        VOTED,
-        UNDOING,
-        COMMITTED,
-        UNDONE
-    }
 
     /**
      * Sets up a connection that was opened outside the pool.
@@ -66,7 +55,7 @@ public interface UndoLog {
     /** Returns all branches that are VOTED (prepared) or UNDOING, of every coordinator group. */
     List<Listed> listUndecided(Connection connection) throws SQLException;
 
-    State stateOf(Connection connection, BranchId branch) throws SQLException;
+    UndoState stateOf(Connection connection, BranchId branch) throws SQLException;
 
     /**
      * Commits those of the branches that are prepared, and leaves the others unchanged. When this returns, the
@@ -85,7 +74,7 @@ public interface UndoLog {
      *     to resolve the conflict
      * @throws SQLException if a row is temporarily unavailable; no row was changed, and the call may be repeated
      */
-    State undo(Connection connection, BranchId branch) throws SQLException;
+    UndoState undo(Connection connection, BranchId branch) throws SQLException;
 
     /**
      * Resolves a {@link ChangedRowException} at an operator's request: skips each row that is no longer as the branch
@@ -93,10 +82,7 @@ public interface UndoLog {
      *
      * @return a description of each skipped row, with its table, key and old values
      */
-    default List<String> undoSkippingConflicts(Connection connection, BranchId branch) throws SQLException {
-        throw new SQLFeatureNotSupportedException(
-                "this database does not support skipping rows while undoing branch " + branch, "0A000");
-    }
+    List<String> undoSkippingConflicts(Connection connection, BranchId branch) throws SQLException;
 
     /**
      * Returns this coordinator group's branches that finished long ago and still have a row in the undo log; see {@link
@@ -115,17 +101,10 @@ public interface UndoLog {
      * @param max the maximum number of branches for one call, so that other work is not delayed for long
      * @return the number of branches cleaned up
      */
-    default int purgeExpired(Connection connection, int max) throws SQLException {
-        return 0;
-    }
+    int purgeExpired(Connection connection, int max) throws SQLException;
 
-    /**
-     * Returns how many branches await a decision or cleanup, or null if that is unknown. Must be fast, because it is
-     * called every few seconds.
-     */
-    default @Nullable Backlog backlog(Connection connection) throws SQLException {
-        return null;
-    }
+    /** Returns how many branches await a decision or cleanup. Must be fast, because it is called every few seconds. */
+    Backlog backlog(Connection connection) throws SQLException;
 
     /**
      * The numbers of branches that await a decision or cleanup.
@@ -137,33 +116,20 @@ public interface UndoLog {
      */
     record Backlog(long undecided, long oldestUndecidedMs, long awaitingCleanup) {}
 
-    /** Returns the table in which this database records its decisions as a last resource, or null if it has none. */
-    default @Nullable DecisionTable decisionTable() {
-        return null;
-    }
-
-    /** Whether this database has an increasing position that reveals a restore to an earlier state. Sends no query. */
-    default boolean canDetectRestore() {
-        return false;
-    }
+    /** Returns the table in which this database records its decisions as a last resource. */
+    DecisionTable decisionTable();
 
     /**
      * Whether the last {@link #backlog} call found that the database has to be checked again for a restore to an
      * earlier state, although the connection is unchanged. Sends no query.
      */
-    default boolean isRestoreCheckDue() {
-        return false;
-    }
+    boolean isRestoreCheckDue();
 
     /**
      * Returns a reader for this database's position and identity, for {@link
-     * io.nemcon.agent.RecoverableResource#position} and related methods. Supported only if {@link #canDetectRestore} is
-     * true.
+     * io.nemcon.agent.RecoverableResource#position} and related methods.
      */
-    default Position<SQLException> positionReader(Connection connection) {
-        throw new UnsupportedOperationException(
-                "this database has no transaction numbers by which a restore could be detected");
-    }
+    Position<SQLException> positionReader(Connection connection);
 
     /**
      * Describes how the undo triggers or their tables differ from the installed state, which makes undos unreliable.
@@ -176,10 +142,8 @@ public interface UndoLog {
         return List.of();
     }
 
-    /** Returns the SQL with which an operator commits a prepared branch, or an empty string if there is none. */
-    default String manualCommitSql(BranchId branch) {
-        return "";
-    }
+    /** Returns the SQL with which an operator commits a prepared branch. */
+    String manualCommitSql(BranchId branch);
 
     /** Whether the error is a rejection by a running server, so that the command certainly had no effect. */
     boolean isRejectedByServer(SQLException error);

@@ -14,6 +14,7 @@ import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.engine.DatabaseRecovery;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.redo.LeftReports;
@@ -49,8 +50,8 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     private final CheckedUndo undo;
     private final LeftReports completionReporting;
 
-    /** The decisions that this database has recorded as a last resource; null if it has no decision table. */
-    private final @Nullable AgentsDecisions decisions;
+    /** The decisions that this database has recorded as a last resource. */
+    private final AgentsDecisions decisions;
 
     private @Nullable DecisionTable decisionTable;
 
@@ -72,19 +73,15 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
         this.undoLog = undoLog;
         this.undo = new CheckedUndo(undoLog);
         this.completionReporting = new LeftReports(settings.url());
-        DecisionTable table = undoLog.decisionTable();
-        this.decisions = table == null
-                ? null
-                : new AgentsDecisions(
-                        open -> decisionTable(open, table), this::withConnection, settings.verifyTimeout());
+        this.decisions = new AgentsDecisions(this::decisionTable, this::withConnection, settings.verifyTimeout());
     }
 
     /** MySQL shares its undo log with MariaDB, but not its decision table. */
-    private DecisionTable decisionTable(Connection open, DecisionTable ofUndoLog) throws SQLException {
+    private DecisionTable decisionTable(Connection open) throws SQLException {
         if (decisionTable == null) {
             RecoveryDialect dialect = RecoveryDialect.of(open);
             DecisionTable ofLocalMode = dialect == null ? null : dialect.decisionTable(open);
-            decisionTable = ofLocalMode == null ? ofUndoLog : ofLocalMode;
+            decisionTable = ofLocalMode == null ? undoLog.decisionTable() : ofLocalMode;
         }
         return decisionTable;
     }
@@ -132,7 +129,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
                         branch,
                         open -> undoLog.commit(open, List.of(branch)) == 1
                                 ? ACKNOWLEDGED
-                                : describeUnexpectedState(undoLog.stateOf(open, branch), UndoLog.State.COMMITTED));
+                                : describeUnexpectedState(undoLog.stateOf(open, branch), UndoState.COMMITTED));
     }
 
     @Override
@@ -140,7 +137,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
         BranchId branch = listed.branch();
         return branch == null
                 ? foreignBranchMessage(listed)
-                : finishBranch(branch, open -> describeUnexpectedState(undo.undo(open, branch), UndoLog.State.UNDONE));
+                : finishBranch(branch, open -> describeUnexpectedState(undo.undo(open, branch), UndoState.UNDONE));
     }
 
     @Override
@@ -158,11 +155,11 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
      *     back
      */
     public List<String> settle(BranchId branch) throws ResourceUnreachableException {
-        UndoLog.State state = withConnection(open -> undoLog.stateOf(open, branch));
-        if (state != UndoLog.State.UNDOING) {
+        UndoState state = withConnection(open -> undoLog.stateOf(open, branch));
+        if (state != UndoState.UNDOING) {
             throw new IllegalStateException("branch " + branch + " is " + state + " in resource " + settings.name()
                     + ": an operator can only settle a branch that is UNDOING"
-                    + (state == UndoLog.State.VOTED
+                    + (state == UndoState.VOTED
                             ? ". No undo has been attempted yet. If undo verify reports damage, run undo install first"
                             : ""));
         }
@@ -173,7 +170,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
         return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
     }
 
-    private static String describeUnexpectedState(UndoLog.State actual, UndoLog.State expected) {
+    private static String describeUnexpectedState(UndoState actual, UndoState expected) {
         return actual == expected ? ACKNOWLEDGED : "the branch is " + actual;
     }
 
@@ -209,7 +206,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
      * prepared.
      */
     private Testimony readBranchStatus(Connection open, BranchId branch) throws SQLException {
-        Testimony row = UndoCommands.stateOf(undoLog.stateOf(open, branch)).status();
+        Testimony row = undoLog.stateOf(open, branch).status();
         if (row == Testimony.ROLLED_BACK) {
             undoLog.awaitStandby(open);
         }
@@ -221,22 +218,17 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     @Override
     public boolean mayBeSetBack() {
         Connection open = connection();
-        return undoLog.canDetectRestore()
-                && (open == null || open != lastPositionReadConnection || undoLog.isRestoreCheckDue());
+        return open == null || open != lastPositionReadConnection || undoLog.isRestoreCheckDue();
     }
 
     @Override
     public String lostCommit(long timeline, long position) throws ResourceUnreachableException {
-        return undoLog.canDetectRestore()
-                ? withConnection(open -> undoLog.positionReader(open).lostCommit(timeline, position))
-                : "";
+        return withConnection(open -> undoLog.positionReader(open).lostCommit(timeline, position));
     }
 
     @Override
     public long run() throws ResourceUnreachableException {
-        return undoLog.canDetectRestore()
-                ? withConnection(open -> undoLog.positionReader(open).run())
-                : 0;
+        return withConnection(open -> undoLog.positionReader(open).run());
     }
 
     @Override
@@ -250,21 +242,17 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
 
     @Override
     public String database() throws ResourceUnreachableException {
-        return undoLog.canDetectRestore()
-                ? withConnection(open -> undoLog.positionReader(open).database())
-                : "";
+        return withConnection(open -> undoLog.positionReader(open).database());
     }
 
     @Override
     public boolean succeeds(String previousIdentity) throws ResourceUnreachableException {
-        return undoLog.canDetectRestore()
-                && withConnection(open -> undoLog.positionReader(open).succeeds(previousIdentity));
+        return withConnection(open -> undoLog.positionReader(open).succeeds(previousIdentity));
     }
 
     @Override
     public boolean isRestoredFrom(String previousIdentity) throws ResourceUnreachableException {
-        return undoLog.canDetectRestore()
-                && withConnection(open -> undoLog.positionReader(open).isRestoredFrom(previousIdentity));
+        return withConnection(open -> undoLog.positionReader(open).isRestoredFrom(previousIdentity));
     }
 
     @Override
@@ -273,13 +261,11 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     }
 
     @Override
-    public @Nullable UndoUse undoUse() throws ResourceUnreachableException {
+    public UndoUse undoUse() throws ResourceUnreachableException {
         return withConnection(open -> {
             UndoLog.Backlog backlog = undoLog.backlog(open);
             String damage = checkDamageThrottled(open);
-            return backlog == null
-                    ? new UndoUse(0, 0, 0, damage)
-                    : new UndoUse(backlog.undecided(), backlog.oldestUndecidedMs(), backlog.awaitingCleanup(), damage);
+            return new UndoUse(backlog.undecided(), backlog.oldestUndecidedMs(), backlog.awaitingCleanup(), damage);
         });
     }
 
@@ -329,7 +315,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
 
     @Override
     public DecisionRecords decisions() {
-        return decisions == null ? super.decisions() : decisions;
+        return decisions;
     }
 
     @Override
@@ -356,7 +342,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     public boolean hasCommittedAny(List<BranchId> branches) throws ResourceUnreachableException {
         return withConnection(open -> {
             for (BranchId branch : branches) {
-                if (undoLog.stateOf(open, branch) == UndoLog.State.COMMITTED) {
+                if (undoLog.stateOf(open, branch) == UndoState.COMMITTED) {
                     return true;
                 }
             }

@@ -3,6 +3,7 @@ package io.nemcon.xa.undo;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.decision.LastResourceDecision;
 import io.nemcon.xa.engine.ObservedWork;
+import io.nemcon.xa.engine.UndoState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -154,8 +155,8 @@ public interface UndoSession {
      * Checks a vote that was answered by an error, which may have come after the commit. Throws if this state, read after
      * the local transaction was rolled back, shows that the vote took effect.
      */
-    static void requireNoVote(UndoLog.State state) throws SQLException {
-        if (state != UndoLog.State.ABSENT && state != UndoLog.State.UNDONE) {
+    static void requireNoVote(UndoState state) throws SQLException {
+        if (state != UndoState.ABSENT && state != UndoState.UNDONE) {
             throw new SQLException("the branch is in the undo log, although its local commit returned an error");
         }
     }

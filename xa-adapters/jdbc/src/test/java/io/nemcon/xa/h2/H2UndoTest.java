@@ -9,10 +9,10 @@ import io.nemcon.client.branch.PrepareAnswer;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.ChangedRowException;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.SQLException;
 import java.util.List;
 import org.h2.engine.SessionLocal;
@@ -54,7 +54,7 @@ class H2UndoTest extends H2UndoFixture {
         BranchId id = transaction.id("shop");
 
         assertThat(balances()).isEqualTo("90; 100");
-        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(State.VOTED);
+        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(UndoState.VOTED);
         assertThat(undoLog.listUndecided(plainConnection))
                 .extracting(one -> one.branch())
                 .containsExactly(id);
@@ -67,7 +67,7 @@ class H2UndoTest extends H2UndoFixture {
                 .hasMessageContaining(" s ago, which is not decided yet; try again");
 
         commit(branch);
-        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(State.COMMITTED);
+        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(UndoState.COMMITTED);
         assertThat(undoLog.listUndecided(plainConnection)).isEmpty();
         runSql(WITHDRAW_TEN);
         assertThat(balances()).isEqualTo("80; 100");
@@ -78,14 +78,14 @@ class H2UndoTest extends H2UndoFixture {
         Transaction transaction = withdrawTen(dataSource);
         assertThat(transactions.commitOnePhase()).isEqualTo(OnePhaseEnd.COMMITTED);
         runSql(WITHDRAW_TEN);
-        assertThat(undoLog.undo(plainConnection, transaction.id("shop"))).isEqualTo(State.COMMITTED);
+        assertThat(undoLog.undo(plainConnection, transaction.id("shop"))).isEqualTo(UndoState.COMMITTED);
         assertThat(balances()).isEqualTo("80; 100");
     }
 
     @Test
     void prepareAfterUndoVotesNo() throws SQLException {
         Transaction transaction = withdrawTen(dataSource);
-        assertThat(undoLog.undo(plainConnection, transaction.id("shop"))).isEqualTo(State.UNDONE);
+        assertThat(undoLog.undo(plainConnection, transaction.id("shop"))).isEqualTo(UndoState.UNDONE);
         Branch branch = endWorkAndGetBranch(transaction);
         PrepareAnswer answer = branch.prepare();
         branch.release();
@@ -136,13 +136,13 @@ class H2UndoTest extends H2UndoFixture {
                 })
                 .hasMessageContaining("BALANCE is 7, the branch had left 90 and found 100");
         assertThat(balances()).as("nothing is taken back").isEqualTo("7; 90");
-        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(State.UNDOING);
+        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(UndoState.UNDOING);
         assertThatThrownBy(() -> runSql(WITHDRAW_TEN)).hasMessageContaining("is being undone just now");
 
         assertThat(undoLog.undoSkippingConflicts(plainConnection, id))
                 .containsExactly("row ID=1 of ACCOUNT: BALANCE is 7, the branch had left 90 and found 100");
         assertThat(balances()).isEqualTo("7; 100");
-        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(State.UNDONE);
+        assertThat(undoLog.stateOf(plainConnection, id)).isEqualTo(UndoState.UNDONE);
         branch.release();
         runSql(WITHDRAW_TEN);
     }

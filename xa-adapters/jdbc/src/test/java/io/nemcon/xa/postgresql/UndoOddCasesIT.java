@@ -10,11 +10,11 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestPostgres;
 import io.nemcon.xa.undo.ChangedRowException;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -165,7 +165,7 @@ class UndoOddCasesIT extends TestBank {
     void prepareAfterAgentRolledBranchBackVotesNo() throws SQLException {
         Branch branch = executeInNewBranch(WITHDRAW_TEN);
         try (Connection agent = DriverManager.getConnection(url)) {
-            assertThat(new PostgresUndoLog().undo(agent, lastBranchId)).isEqualTo(State.UNDONE);
+            assertThat(new PostgresUndoLog().undo(agent, lastBranchId)).isEqualTo(UndoState.UNDONE);
         }
 
         assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
@@ -214,7 +214,7 @@ class UndoOddCasesIT extends TestBank {
 
             assertThat(log.undoSkippingConflicts(agent, lastBranchId))
                     .containsExactly("row id=1 of account: balance is 7, the branch had left 90 and found 100");
-            assertThat(log.stateOf(agent, lastBranchId)).isEqualTo(State.UNDONE);
+            assertThat(log.stateOf(agent, lastBranchId)).isEqualTo(UndoState.UNDONE);
         }
         assertThat(TestPostgres.selectValue(url, "select string_agg(balance::text, ',' order by id) from account"))
                 .isEqualTo("7,100");
@@ -253,7 +253,7 @@ class UndoOddCasesIT extends TestBank {
                     "alter table late enable always trigger \"Z_nemcon_delete\"",
                     "alter table late enable always trigger \"Z_nemcon_at_commit\"",
                     "alter table late enable always trigger \"Z_nemcon_truncate\"");
-            assertThat(log.undo(agent, lastBranchId)).isEqualTo(State.UNDONE);
+            assertThat(log.undo(agent, lastBranchId)).isEqualTo(UndoState.UNDONE);
         }
         assertThat(dumpTables()).isEqualTo(initialContents);
     }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.undo.UndoLog.State;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.undo.common.FakeUndoLog;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ class AsyncPhaseTwoTest {
 
     private BranchId enqueueDecidedBranch(AsyncPhaseTwo target, int number) {
         BranchId branch = FakeUndoLog.branch(number);
-        log.branchStates.put(branch, State.VOTED);
+        log.branchStates.put(branch, UndoState.VOTED);
         assertThat(target.canAcceptCommit()).isTrue();
         target.enqueueCommit(
                 branch, result -> assertThat(results.put(branch, result)).isNull());
@@ -108,7 +108,7 @@ class AsyncPhaseTwoTest {
     void pendingCommitThatNoPreparePiggybacksIsCommittedInBackground() {
         BranchId branch = enqueueDecidedBranch(1);
         await().until(() -> results.containsKey(branch));
-        assertThat(log.branchStates).containsEntry(branch, State.COMMITTED);
+        assertThat(log.branchStates).containsEntry(branch, UndoState.COMMITTED);
         assertThat(asyncPhaseTwo.takeCommitsToPiggyback(8).branches()).isEmpty();
     }
 
@@ -225,7 +225,7 @@ class AsyncPhaseTwoTest {
         assertThat(asyncPhaseTwo.canAcceptCommit()).isFalse();
 
         BranchId after = FakeUndoLog.branch(2); // Simulates a commit accepted just before the close.
-        log.branchStates.put(after, State.VOTED);
+        log.branchStates.put(after, UndoState.VOTED);
         asyncPhaseTwo.enqueueCommit(after, result -> results.put(after, result));
         assertThat(results).containsEntry(after, BranchEnd.COMMITTED);
         assertThat(log.countOpenConnections()).isZero();

@@ -5,7 +5,6 @@ import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerList;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.innodb.tables.WitnessTable;
@@ -14,6 +13,7 @@ import io.nemcon.xa.internal.WritableServers;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -174,8 +174,7 @@ public final class InnoDbFacts {
         if (!isPinnedToServers() || !hasOnePrimary()) {
             return;
         }
-        try (InnoDbInspection server =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
             boolean undo = settings.mode() == Mode.UNDO;
             if (!undo && !Drivers.isMariaDb(settings.url())) {
                 askMySql(server);

@@ -12,10 +12,9 @@ import io.nemcon.xa.innodb.xid.InnoDbXid;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Deadline;
 import io.nemcon.xa.spi.Examinee;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,7 @@ public class InnoDbProbe implements Examinee {
 
     @Override
     public void write(Connection handle) throws SQLException {
-        execute(handle, "DO 0");
+        Queries.execute(handle, "DO 0");
         try (InnoDbInspection server = open()) {
             witnessed = hasMarkerTable(server);
             missingTable = witnessed ? "" : createMarkerTable(server);
@@ -82,16 +81,12 @@ public class InnoDbProbe implements Examinee {
 
     @Override
     public void fail(Connection handle) throws SQLException {
-        execute(handle, "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused on purpose, by the examination'");
+        Queries.execute(handle, "SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'refused on purpose, by the examination'");
     }
 
     @Override
     public String session(Connection handle) throws SQLException {
-        try (Statement statement = handle.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT CONNECTION_ID()")) {
-            rows.next();
-            return Long.toString(rows.getLong(1));
-        }
+        return Queries.single(handle, "SELECT CONNECTION_ID()", row -> Long.toString(row.getLong(1)));
     }
 
     /** Waits first for the session to end by itself: ending it by force leaves a line in the server's log. */
@@ -139,12 +134,6 @@ public class InnoDbProbe implements Examinee {
     }
 
     final InnoDbInspection open() throws SQLException {
-        return InnoDbInspection.open(settings, settings.verifyTimeout().toMillis());
-    }
-
-    private static void execute(Connection handle, String sql) throws SQLException {
-        try (Statement statement = handle.createStatement()) {
-            statement.execute(sql);
-        }
+        return InnoDbInspection.open(settings);
     }
 }

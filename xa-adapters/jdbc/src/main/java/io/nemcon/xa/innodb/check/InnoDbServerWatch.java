@@ -51,8 +51,7 @@ public final class InnoDbServerWatch {
 
     private static List<Finding> ask(AdapterSettings settings) throws SQLException {
         List<Finding> findings = new ArrayList<>(WritableServers.check(settings));
-        try (InnoDbInspection server =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
             if (settings.mode() == Mode.UNDO) {
                 findings.addAll(new ServerChecks(server).runForUndo());
             } else if (Drivers.isMariaDb(settings.url())) {

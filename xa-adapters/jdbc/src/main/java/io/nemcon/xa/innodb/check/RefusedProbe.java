@@ -1,63 +1,22 @@
 package io.nemcon.xa.innodb.check;
 
-import io.nemcon.core.id.BranchId;
-import io.nemcon.xa.diagnosis.CommitMode;
 import io.nemcon.xa.diagnosis.Facts;
 import io.nemcon.xa.diagnosis.Finding;
-import io.nemcon.xa.spi.Examinee;
-import java.sql.Connection;
-import java.sql.SQLException;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.util.List;
 
 /** Reports to the doctor why no connection is tried. After a problem the doctor runs no trial. */
-public record RefusedProbe(Finding problem) implements Examinee {
+public final class RefusedProbe extends InnoDbProbe {
 
-    @Override
-    public CommitMode mode() {
-        return CommitMode.TWO_PHASE_SQL;
+    private final Finding problem;
+
+    public RefusedProbe(AdapterSettings settings, Finding problem) {
+        super(settings);
+        this.problem = problem;
     }
 
     @Override
     public Facts facts() {
         return new Facts("", "", true, List.of(problem));
-    }
-
-    @Override
-    public void write(Connection handle) throws SQLException {
-        throw refusal();
-    }
-
-    @Override
-    public void fail(Connection handle) throws SQLException {
-        throw refusal();
-    }
-
-    @Override
-    public String session(Connection handle) throws SQLException {
-        throw refusal();
-    }
-
-    @Override
-    public void endSession(String session) throws SQLException {
-        throw refusal();
-    }
-
-    @Override
-    public void cleanUp(BranchId branch) throws SQLException {
-        throw refusal();
-    }
-
-    @Override
-    public boolean listsBranchesOfTrials() {
-        return false;
-    }
-
-    @Override
-    public boolean preparesAfterRefusedStatements() {
-        return false;
-    }
-
-    private SQLException refusal() {
-        return new SQLException(problem.sentence());
     }
 }

@@ -1,5 +1,6 @@
 package io.nemcon.xa.innodb.connection;
 
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;

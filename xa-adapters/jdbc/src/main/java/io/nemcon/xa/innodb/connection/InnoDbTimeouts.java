@@ -2,6 +2,7 @@ package io.nemcon.xa.innodb.connection;
 
 import io.nemcon.core.text.Durations;
 import io.nemcon.xa.diagnosis.Finding;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.timeouts.TimeoutDialect;
 import java.sql.Connection;
 import java.sql.SQLException;

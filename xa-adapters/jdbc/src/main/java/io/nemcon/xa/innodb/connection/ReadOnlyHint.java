@@ -2,10 +2,9 @@ package io.nemcon.xa.innodb.connection;
 
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.xa.spi.BorrowedConnection;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +33,6 @@ public final class ReadOnlyHint {
     }
 
     public static boolean isSessionReadOnly(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(IS_READ_ONLY)) {
-            return row.next() && row.getString(2).equals("ON");
-        }
+        return Queries.matches(connection, IS_READ_ONLY, row -> row.getString(2).equals("ON"));
     }
 }

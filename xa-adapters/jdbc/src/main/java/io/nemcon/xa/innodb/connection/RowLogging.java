@@ -1,9 +1,8 @@
 package io.nemcon.xa.innodb.connection;
 
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -28,17 +27,12 @@ public final class RowLogging {
     /** Costs a message only before the first use of a connection. MySQL logs rows by default. */
     public void prefer(Connection connection) throws SQLException {
         if (tried.add(connection) && !ServerKind.isMySql(connection)) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(TRY_TO_SWITCH);
-            }
+            Queries.execute(connection, TRY_TO_SWITCH);
         }
     }
 
     /** The answer to {@link #IS_MIXED}. */
     public static boolean isMixed(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(IS_MIXED)) {
-            return row.next() && row.getBoolean(1);
-        }
+        return Queries.isTrue(connection, IS_MIXED);
     }
 }

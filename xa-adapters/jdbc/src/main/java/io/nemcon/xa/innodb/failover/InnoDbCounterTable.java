@@ -6,6 +6,7 @@ import io.nemcon.xa.innodb.connection.ServerRole;
 import io.nemcon.xa.innodb.tables.MySqlDecisionTable;
 import io.nemcon.xa.innodb.tables.WitnessTable;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -35,12 +36,11 @@ public final class InnoDbCounterTable extends CounterTable {
     /** Reads the catalog, because MariaDB's driver would log the error of a query on a missing table. */
     @Override
     protected boolean isListed(Connection connection) throws SQLException {
-        return queryString(
-                        connection,
-                        "SELECT 1 FROM information_schema.TABLES WHERE TABLE_NAME = '" + NAME
-                                + "' AND CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) = "
-                                + WitnessTable.text(name().replace("`", "")))
-                != null;
+        return Queries.finds(
+                connection,
+                "SELECT 1 FROM information_schema.TABLES WHERE TABLE_NAME = '" + NAME
+                        + "' AND CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) = "
+                        + WitnessTable.text(name().replace("`", "")));
     }
 
     /** The server checks the privileges first, and only then finds a missing table, or two columns of one name. */

@@ -2,10 +2,11 @@ package io.nemcon.xa.innodb.failover;
 
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.tables.WitnessTable;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoLog;
 import io.nemcon.xa.vendor.WitnessRows;
 import java.sql.Connection;
@@ -72,7 +73,7 @@ public final class InnoDbMarkers {
         return new CommitMarkers() {
             @Override
             public boolean contains(Connection connection, BranchId branch) throws SQLException {
-                return log.stateOf(connection, branch) != UndoLog.State.ABSENT;
+                return log.stateOf(connection, branch) != UndoState.ABSENT;
             }
 
             @Override

@@ -2,8 +2,8 @@ package io.nemcon.xa.innodb.failover;
 
 import io.nemcon.agent.Position.ServerQuestion;
 import io.nemcon.xa.innodb.connection.ConnectionOwners;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerList;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -10,7 +10,6 @@ import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.innodb.connection.ServerRole;
 import io.nemcon.xa.innodb.lockwait.GuardWaits;
@@ -23,6 +22,7 @@ import io.nemcon.xa.innodb.xid.XaRecover;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.SharedSession;
 import io.nemcon.xa.spi.SideConnections;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -51,6 +51,11 @@ public final class InnoDbInspection implements ServerAnswers, SharedSession.User
 
     private InnoDbInspection(Connection connection) {
         this.connection = connection;
+    }
+
+    /** Connects within the verify timeout. */
+    public static InnoDbInspection open(AdapterSettings settings) throws SQLException {
+        return open(settings, settings.verifyTimeout().toMillis());
     }
 
     /**
@@ -168,12 +173,10 @@ public final class InnoDbInspection implements ServerAnswers, SharedSession.User
     /** Records which owners of these branches are gone already, so that one wait is enough for all of them. */
     public void noteDepartures(WitnessTable table, List<BranchId> branches, Departures departures) throws SQLException {
         execute(DIRTY_READ);
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(table.departed(branches))) {
-            while (rows.next()) {
-                departures.seenGone(new Owner(rows.getLong(1), rows.getLong(2)));
-            }
-        }
+        Queries.forEach(
+                connection,
+                table.departed(branches),
+                row -> departures.seenGone(new Owner(row.getLong(1), row.getLong(2))));
     }
 
     /** Whether this connection exists, as far as this user may see. */
@@ -286,17 +289,14 @@ public final class InnoDbInspection implements ServerAnswers, SharedSession.User
         branches.forEach(branch -> keys.add(WitnessTable.deciderKey(branch)));
         execute(DIRTY_READ);
         Map<BranchId, PreparedRow> found = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(table.rows(keys))) {
-            while (rows.next()) {
-                BranchId key = InnoDbXid.fromKey(rows.getBytes(1));
-                if (key != null) {
-                    Owner owner = new Owner(rows.getLong(2), rows.getLong(3));
-                    long ageMs = TimeUnit.MICROSECONDS.toMillis(rows.getLong(5));
-                    found.put(key, new PreparedRow(owner, CommitKind.of(rows.getInt(4)), ageMs, DeciderTag.UNKNOWN));
-                }
+        Queries.forEach(connection, table.rows(keys), row -> {
+            BranchId key = InnoDbXid.fromKey(row.getBytes(1));
+            if (key != null) {
+                Owner owner = new Owner(row.getLong(2), row.getLong(3));
+                long ageMs = TimeUnit.MICROSECONDS.toMillis(row.getLong(5));
+                found.put(key, new PreparedRow(owner, CommitKind.of(row.getInt(4)), ageMs, DeciderTag.UNKNOWN));
             }
-        }
+        });
         for (BranchId branch : branches) {
             PreparedRow second = found.remove(WitnessTable.deciderKey(branch));
             if (second != null) {
@@ -338,20 +338,11 @@ public final class InnoDbInspection implements ServerAnswers, SharedSession.User
 
     /** The first column of all rows. */
     public List<String> texts(String query) throws SQLException {
-        List<String> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            while (rows.next()) {
-                found.add(rows.getString(1));
-            }
-        }
-        return found;
+        return Queries.texts(connection, query);
     }
 
     public void execute(String command) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(command);
-        }
+        Queries.execute(connection, command);
     }
 
     private void closeAfter(Exception trouble) {

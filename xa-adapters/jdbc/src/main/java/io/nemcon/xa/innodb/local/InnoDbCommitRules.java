@@ -8,12 +8,11 @@ import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.local.CommitRules;
 import io.nemcon.xa.local.TransactionWatch;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** What ends a local transaction in MariaDB and MySQL. */
@@ -98,9 +97,7 @@ public final class InnoDbCommitRules extends CommitRules {
     }
 
     private static @Nullable String show(Connection connection, String what) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SHOW " + what)) {
-            return row.next() ? row.getString(2) : null;
-        }
+        return Queries.first(connection, "SHOW " + what, row -> row.getString(2))
+                .orElse(null);
     }
 }

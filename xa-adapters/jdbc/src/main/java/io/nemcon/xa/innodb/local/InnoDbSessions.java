@@ -6,14 +6,13 @@ import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.innodb.lockwait.InnoDbLockWaits;
 import io.nemcon.xa.local.ServerSessions;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.waits.LockWaitDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of MariaDB and MySQL, for local mode. Thread-safe. */
@@ -71,8 +70,8 @@ public final class InnoDbSessions implements ServerSessions {
             if (Queries.text(other, find) == null) {
                 return true;
             }
-            try (Statement statement = other.createStatement()) {
-                statement.execute("KILL CONNECTION " + owner.connectionId());
+            try {
+                Queries.execute(other, "KILL CONNECTION " + owner.connectionId());
             } catch (SQLException e) {
                 if (!InnoDbErrors.is(e, InnoDbErrors.NO_SUCH_THREAD)) {
                     throw e;

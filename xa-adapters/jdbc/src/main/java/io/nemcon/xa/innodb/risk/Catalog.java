@@ -1,11 +1,9 @@
 package io.nemcon.xa.innodb.risk;
 
-import io.nemcon.xa.innodb.connection.Queries;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +48,6 @@ record Catalog(Connection connection, boolean caseless) {
     record Definition(String name, Tokens body, String event) {}
 
     private record Listed(StoredCode code, String name, String event) {}
-
-    private interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     static Catalog of(Connection connection) throws SQLException {
         return new Catalog(connection, !"0".equals(Queries.text(connection, "SELECT @@lower_case_table_names")));
@@ -100,16 +94,7 @@ record Catalog(Connection connection, boolean caseless) {
         return found;
     }
 
-    private <T> List<T> query(String sql, String database, RowReader<T> reader) throws SQLException {
-        List<T> found = new ArrayList<>();
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, database);
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    found.add(reader.read(rows));
-                }
-            }
-        }
-        return found;
+    private <T> List<T> query(String sql, String database, Queries.RowReader<T> reader) throws SQLException {
+        return Queries.list(connection, sql, reader, database);
     }
 }

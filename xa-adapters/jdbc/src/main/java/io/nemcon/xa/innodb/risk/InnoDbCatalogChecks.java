@@ -7,17 +7,15 @@ import io.nemcon.xa.handle.CatalogChecks;
 import io.nemcon.xa.handle.StatementRisks;
 import io.nemcon.xa.innodb.connection.DriverSession;
 import io.nemcon.xa.innodb.connection.Drivers;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.risk.WriteTargets.Target;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.SqlText;
 import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -388,15 +386,8 @@ public final class InnoDbCatalogChecks implements CatalogChecks {
         }
 
         private boolean wasRollbackIncomplete() throws SQLException {
-            try (Statement statement = own.createStatement();
-                    ResultSet warnings = statement.executeQuery("SHOW WARNINGS")) {
-                while (warnings.next()) {
-                    if (warnings.getInt(2) == INCOMPLETE_ROLLBACK) {
-                        return true;
-                    }
-                }
-                return false;
-            }
+            return Queries.list(own, "SHOW WARNINGS", warning -> warning.getInt(2))
+                    .contains(INCOMPLETE_ROLLBACK);
         }
 
         private String currentDatabase() throws SQLException {

@@ -1,7 +1,7 @@
 package io.nemcon.xa.innodb.risk;
 
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.spi.Mode;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;

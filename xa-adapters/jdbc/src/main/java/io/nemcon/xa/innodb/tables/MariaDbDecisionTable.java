@@ -7,8 +7,8 @@ import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ServerRole;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -47,12 +47,12 @@ public class MariaDbDecisionTable extends DecisionTable {
 
     static ServerState stateOfInnoDb(Connection connection) throws SQLException {
         String forced = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
-        String crash = "1".equals(queryString(connection, "SELECT " + forced))
+        String crash = "1".equals(Queries.text(connection, "SELECT " + forced))
                 ? ""
                 : "A crash can lose the last decisions, because commits are not forced to disk: set"
                         + " innodb_flush_log_at_trx_commit and sync_binlog to 1.";
         // A promotion counts as a new run, because a replica is not compared with earlier commits.
-        String run = queryString(
+        String run = Queries.text(
                 connection,
                 "SELECT CONCAT_WS('/', @@hostname, @@port, @@server_id, CAST(@@read_only AS CHAR), "
                         + "IF(CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF'), NULL, 'reader'), "
@@ -72,12 +72,11 @@ public class MariaDbDecisionTable extends DecisionTable {
         String waitsForNobody =
                 "SELECT 1 FROM information_schema.GLOBAL_STATUS WHERE (VARIABLE_NAME, VARIABLE_VALUE) IN"
                         + " (('RPL_SEMI_SYNC_MASTER_STATUS', 'ON'), ('RPL_SEMI_SYNC_MASTER_CLIENTS', '0')) HAVING COUNT(*) = 2";
-        boolean waiting = queryString(
-                        connection,
-                        "SELECT 1 FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME ="
-                                + " 'RPL_SEMI_SYNC_MASTER_WAIT_SESSIONS' AND VARIABLE_VALUE <> '0'")
-                != null;
-        if (waiting && queryString(connection, waitsForNobody) != null) {
+        boolean waiting = Queries.finds(
+                connection,
+                "SELECT 1 FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME ="
+                        + " 'RPL_SEMI_SYNC_MASTER_WAIT_SESSIONS' AND VARIABLE_VALUE <> '0'");
+        if (waiting && Queries.text(connection, waitsForNobody) != null) {
             throw new SQLException(
                     "the server's semi-synchronous replica is disconnected and has not acknowledged the latest"
                             + " commits, so a failover could still lose them",
@@ -89,11 +88,10 @@ public class MariaDbDecisionTable extends DecisionTable {
     /** Reads the catalog, because the driver would log the error of a query on a missing table. */
     @Override
     protected boolean exists(Connection connection) throws SQLException {
-        return queryString(
-                        connection,
-                        "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = " + WitnessTable.text(schema)
-                                + " AND TABLE_NAME = '" + NAME + "'")
-                != null;
+        return Queries.finds(
+                connection,
+                "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = " + WitnessTable.text(schema)
+                        + " AND TABLE_NAME = '" + NAME + "'");
     }
 
     @Override
@@ -127,7 +125,7 @@ public class MariaDbDecisionTable extends DecisionTable {
      */
     static boolean isAllowed(Connection connection, String statements) throws SQLException {
         return "1"
-                .equals(queryString(
+                .equals(Queries.text(
                         connection,
                         "BEGIN NOT ATOMIC DECLARE allowed BOOLEAN DEFAULT TRUE; DECLARE CONTINUE HANDLER FOR "
                                 + InnoDbErrors.DUPLICATE_COLUMN + " BEGIN END; DECLARE CONTINUE HANDLER FOR "
@@ -169,15 +167,15 @@ public class MariaDbDecisionTable extends DecisionTable {
     /** Leaves a row from before the start of the server alone: its connection id may be a stranger's by now. */
     @Override
     protected void terminateInsertingSession(Connection connection, Gtrid gtrid) throws SQLException {
-        execute(connection, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
-        String holder = queryString(
+        Queries.execute(connection, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
+        String holder = Queries.text(
                 connection,
                 "SELECT connection_id FROM " + name() + " WHERE gtrid = '" + gtrid
                         + "' AND connection_id IN (SELECT ID FROM information_schema.PROCESSLIST)"
                         + " AND decided_at / 1000 > UNIX_TIMESTAMP() - (SELECT VARIABLE_VALUE"
                         + " FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'UPTIME') - 1");
         if (holder != null) {
-            execute(connection, "KILL HARD CONNECTION " + holder);
+            Queries.execute(connection, "KILL HARD CONNECTION " + holder);
         }
     }
 }

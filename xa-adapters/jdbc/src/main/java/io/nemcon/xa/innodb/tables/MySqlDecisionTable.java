@@ -5,9 +5,9 @@ import io.nemcon.xa.decision.ServerState;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.ServerRole;
 import io.nemcon.xa.local.QualifiedTable;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +67,8 @@ public final class MySqlDecisionTable extends QualifiedTable {
     }
 
     public static boolean isAllowed(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+        try {
+            Queries.execute(connection, sql);
             return true;
         } catch (SQLException e) {
             if (connection.isClosed()) {

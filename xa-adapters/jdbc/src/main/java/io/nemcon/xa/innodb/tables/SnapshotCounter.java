@@ -3,6 +3,7 @@ package io.nemcon.xa.innodb.tables;
 import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.handle.SnapshotMarkers;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -73,10 +74,8 @@ public final class SnapshotCounter implements SnapshotMarkers {
     }
 
     private static long readCounter(Connection connection, String table) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT counter FROM " + table + " WHERE id = 1")) {
-            return row.next() ? row.getLong(1) : 0;
-        }
+        return Queries.first(connection, "SELECT counter FROM " + table + " WHERE id = 1", row -> row.getLong(1))
+                .orElse(0L);
     }
 
     /** Closes the connection that is used to increment the counter. */

@@ -8,10 +8,9 @@ import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.internal.CaptureStatus;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -63,11 +62,7 @@ public final class InnoDbKeeping {
         if (connection.getNetworkTimeout() == 0) { // an agent's connection has a limit of its own
             limit.set();
         }
-        boolean installed;
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
-            installed = row.next() && row.getBoolean(1);
-        }
+        boolean installed = Queries.isTrue(connection, question);
         limit.lift();
         return installed;
     }
@@ -100,23 +95,17 @@ public final class InnoDbKeeping {
 
     /** Begins the capture with a statement of its own, as MySQL needs. Called in a branch before its work. */
     public void begin(Connection connection) throws SQLException {
-        execute(connection, callBegin());
+        Queries.execute(connection, callBegin());
     }
 
     /** Records whose the captured changes are. Called in the branch, before it is prepared or committed. */
     public void end(BranchId branch, Connection connection) throws SQLException {
-        execute(connection, callEnd(branch));
+        Queries.execute(connection, callEnd(branch));
     }
 
     /** Called instead of {@link #end} once the branch is rolled back. */
     public void discard(Connection connection) throws SQLException {
-        execute(connection, "SET @nemcon_keeps = NULL");
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Queries.execute(connection, "SET @nemcon_keeps = NULL");
     }
 
     public LeftReports reports() {
@@ -128,9 +117,9 @@ public final class InnoDbKeeping {
         if (!isInstalled(connection)) {
             return false;
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("CALL " + place + "nemcon_clean(" + CLEANED_AT_ONCE + ")")) {
-            return row.next() && row.getInt(1) >= CLEANED_AT_ONCE;
-        }
+        return Queries.matches(
+                connection,
+                "CALL " + place + "nemcon_clean(" + CLEANED_AT_ONCE + ")",
+                row -> row.getInt(1) >= CLEANED_AT_ONCE);
     }
 }

@@ -17,6 +17,7 @@ import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.recovery.ModeRecovery;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -61,7 +62,7 @@ public abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> impl
 
     @Override
     protected final InnoDbInspection connect() throws SQLException {
-        return InnoDbInspection.open(settings, settings.verifyTimeout().toMillis());
+        return InnoDbInspection.open(settings);
     }
 
     @Override
@@ -90,13 +91,8 @@ public abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> impl
         return aged;
     }
 
-    /** A command that ends a prepared branch. */
-    public interface Finish {
-        void run() throws SQLException;
-    }
-
     /** Runs a command that ends a branch. A refusal is returned as text, and not thrown. */
-    public static String answerTo(Finish command) throws SQLException {
+    public static String answerTo(DriverCalls.Command command) throws SQLException {
         try {
             command.run();
             return ACKNOWLEDGED;

@@ -13,7 +13,6 @@ import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbPool;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.connection.ReadOnlyHint;
 import io.nemcon.xa.innodb.connection.RowLogging;
 import io.nemcon.xa.innodb.connection.ServerKind;
@@ -27,15 +26,14 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.Settler;
 import io.nemcon.xa.undo.UndoCommands;
 import io.nemcon.xa.undo.UndoRecovery;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -196,10 +194,10 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
     }
 
     private static boolean isOn(Connection connection, String variable) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SHOW SESSION VARIABLES LIKE '" + variable + "'")) {
-            return row.next() && row.getString(2).equals("ON");
-        }
+        return Queries.matches(
+                connection,
+                "SHOW SESSION VARIABLES LIKE '" + variable + "'",
+                row -> row.getString(2).equals("ON"));
     }
 
     @Override

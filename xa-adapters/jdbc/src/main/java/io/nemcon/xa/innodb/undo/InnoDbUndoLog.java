@@ -8,6 +8,8 @@ import io.nemcon.core.id.GroupId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.decision.AgentsDecisions.Task;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.connection.ServerRole;
@@ -18,6 +20,7 @@ import io.nemcon.xa.innodb.xid.InnoDbXid;
 import io.nemcon.xa.internal.DatabaseRisks;
 import io.nemcon.xa.redo.ReachedNumber;
 import io.nemcon.xa.spi.AdapterSettings;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoLog;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
@@ -26,7 +29,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -129,23 +131,19 @@ public final class InnoDbUndoLog implements UndoLog {
     }
 
     @Override
-    public State stateOf(Connection connection, BranchId branch) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(
-                "SELECT state FROM " + place + "nemcon_branches WHERE gtrid = ? AND bqual = ?")) {
-            select.setBytes(1, branch.gtrid().toBytes());
-            select.setBytes(2, branch.bqual());
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? state(row.getString(1)) : State.ABSENT;
-            }
-        }
+    public UndoState stateOf(Connection connection, BranchId branch) throws SQLException {
+        String query = "SELECT state FROM " + place + "nemcon_branches WHERE gtrid = ? AND bqual = ?";
+        byte[] gtrid = branch.gtrid().toBytes();
+        return Queries.first(connection, query, row -> state(row.getString(1)), gtrid, branch.bqual())
+                .orElse(UndoState.ABSENT);
     }
 
-    private static State state(String letter) throws SQLException {
+    private static UndoState state(String letter) throws SQLException {
         return switch (letter) {
-            case "V" -> State.VOTED;
-            case "U" -> State.UNDOING;
-            case "C", "O" -> State.COMMITTED;
-            case "R" -> State.UNDONE;
+            case "V" -> UndoState.VOTED;
+            case "U" -> UndoState.UNDOING;
+            case "C", "O" -> UndoState.COMMITTED;
+            case "R" -> UndoState.UNDONE;
             default ->
                 throw new SQLException("a branch in the undo log has the state " + letter
                         + ", which this Nemcon version" + " does not know; upgrade Nemcon in this process");
@@ -154,13 +152,7 @@ public final class InnoDbUndoLog implements UndoLog {
 
     @Override
     public int commit(Connection connection, List<BranchId> branches) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_commit(?)")) {
-            call.setBytes(1, keys(branches));
-            try (ResultSet row = call.executeQuery()) {
-                row.next();
-                return row.getInt(1);
-            }
-        }
+        return Queries.single(connection, "CALL " + place + "nemcon_commit(?)", row -> row.getInt(1), keys(branches));
     }
 
     /** Gtrid and bqual of each, one after the other. */
@@ -171,7 +163,7 @@ public final class InnoDbUndoLog implements UndoLog {
     }
 
     @Override
-    public State undo(Connection connection, BranchId branch) throws SQLException {
+    public UndoState undo(Connection connection, BranchId branch) throws SQLException {
         return undo(connection, branch, false).state();
     }
 
@@ -185,17 +177,17 @@ public final class InnoDbUndoLog implements UndoLog {
                 .toList();
     }
 
-    private record Undone(State state, String leftAlone) {}
+    private record Undone(UndoState state, String leftAlone) {}
 
     private Undone undo(Connection connection, BranchId branch, boolean leaveChanged) throws SQLException {
-        try (PreparedStatement call = connection.prepareStatement("CALL " + place + "nemcon_undo(?, ?, ?)")) {
-            call.setBytes(1, branch.gtrid().toBytes());
-            call.setBytes(2, branch.bqual());
-            call.setBoolean(3, leaveChanged);
-            try (ResultSet row = call.executeQuery()) {
-                row.next();
-                return new Undone(state(row.getString(1)), row.getString(2));
-            }
+        try {
+            return Queries.single(
+                    connection,
+                    "CALL " + place + "nemcon_undo(?, ?, ?)",
+                    row -> new Undone(state(row.getString(1)), row.getString(2)),
+                    branch.gtrid().toBytes(),
+                    branch.bqual(),
+                    leaveChanged);
         } catch (SQLException e) {
             throw RowProblems.isReport(e) ? RowProblems.read(connection, e) : e;
         }
@@ -210,10 +202,7 @@ public final class InnoDbUndoLog implements UndoLog {
                         + "nemcon_branches WHERE shipped = 2"
                         + " AND state = 'C' AND place > ? AND LEFT(gtrid, 8) = ? AND LEFT(bqual, 8) = ? ORDER BY place"
                         + " LIMIT ?")) {
-            select.setLong(1, told.get());
-            select.setBytes(2, bytes(group.bits()));
-            select.setBytes(3, bytes(resource.hash()));
-            select.setInt(4, max);
+            Queries.bind(select, told.get(), bytes(group.bits()), bytes(resource.hash()), max);
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     BranchId branch = BranchId.fromBytes(Gtrid.FORMAT_ID, rows.getBytes(1), rows.getBytes(2));
@@ -245,28 +234,17 @@ public final class InnoDbUndoLog implements UndoLog {
 
     @Override
     public int purgeExpired(Connection connection, int max) throws SQLException {
-        return removeUnlessLocked(connection, open -> {
-            try (PreparedStatement call = open.prepareStatement("CALL " + place + "nemcon_clean(?)")) {
-                call.setInt(1, max);
-                try (ResultSet row = call.executeQuery()) {
-                    row.next();
-                    return row.getInt(1);
-                }
-            }
-        });
-    }
-
-    private interface Removal {
-        int run(Connection connection) throws SQLException;
+        String clean = "CALL " + place + "nemcon_clean(?)";
+        return removeUnlessLocked(connection, open -> Queries.single(open, clean, row -> row.getInt(1), max));
     }
 
     /**
      * Removes what nobody needs, or nothing if some of it stays locked for a second. A writer that waits for a branch
      * holds locks in the log, and it is the caller who has to end that branch: the server can't see this deadlock.
      */
-    private static int removeUnlessLocked(Connection connection, Removal removal) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET SESSION innodb_lock_wait_timeout = 1");
+    private static int removeUnlessLocked(Connection connection, Task<Integer> removal) throws SQLException {
+        try {
+            Queries.execute(connection, "SET SESSION innodb_lock_wait_timeout = 1");
             return removal.run(connection);
         } catch (SQLException e) {
             if (InnoDbErrors.is(e, InnoDbErrors.WAITED_TOO_LONG) || InnoDbErrors.is(e, InnoDbErrors.DEADLOCK)) {
@@ -284,11 +262,6 @@ public final class InnoDbUndoLog implements UndoLog {
             row.next();
             return new Backlog(row.getLong(1), Math.max(0, row.getLong(2)), row.getLong(3));
         }
-    }
-
-    @Override
-    public boolean canDetectRestore() {
-        return true;
     }
 
     @Override
@@ -368,35 +341,21 @@ public final class InnoDbUndoLog implements UndoLog {
     /** Describes what an undo log of an earlier release cannot do until it is installed again. */
     static List<String> limitations(Connection connection) throws SQLException {
         List<String> found = new ArrayList<>();
-        if (!hasRow(connection, InnoDbUndoSchema.HAS_RECORD_INTENT)) {
+        if (!Queries.finds(connection, InnoDbUndoSchema.HAS_RECORD_INTENT)) {
             found.add("the undo log lacks the procedure nemcon_record_intent, or this user may not call it, so"
                     + " that a procedure's commit before a kill is neither undone nor reported, and the log may be"
                     + " written on a former primary after a switchover");
         }
-        if (hasRow(connection, InnoDbUndoSchema.LOSES_NOTIFICATIONS)) {
+        if (Queries.finds(connection, InnoDbUndoSchema.LOSES_NOTIFICATIONS)) {
             found.add("the undo log was installed by an earlier release, so a writer that waits for a transaction can"
                     + " miss its end, and then delays its undo until innodb_lock_wait_timeout");
         }
         return found;
     }
 
-    private static boolean hasRow(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next();
-        }
-    }
-
     private Set<String> tables(Connection connection) throws SQLException {
-        Set<String> names = new HashSet<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SHOW TABLES" + (place.isEmpty() ? "" : " FROM " + place.substring(0, place.length() - 1)))) {
-            while (rows.next()) {
-                names.add(rows.getString(1));
-            }
-        }
-        return names;
+        String from = place.isEmpty() ? "" : " FROM " + place.substring(0, place.length() - 1);
+        return new HashSet<>(Queries.texts(connection, "SHOW TABLES" + from));
     }
 
     /** Returns the tables and views that the last check has covered. */

@@ -14,11 +14,10 @@ import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.innodb.xid.InnoDbXid;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.util.constants.ConnectionState;
@@ -265,14 +264,11 @@ final class InnoDbUndoSession implements UndoSession {
     }
 
     private void endInMySql(Connection other) throws SQLException {
-        boolean sameServer = DriverCalls.answer(() -> {
-            try (Statement statement = other.createStatement();
-                    ResultSet row = statement.executeQuery("SELECT ABS(" + ConnectionOwners.serverStarted(other) + " - "
-                            + owner.serverStarted() + ") < 2 FROM information_schema.PROCESSLIST WHERE ID = "
-                            + owner.connectionId())) {
-                return row.next() && row.getBoolean(1);
-            }
-        });
+        boolean sameServer = DriverCalls.answer(() -> Queries.isTrue(
+                other,
+                "SELECT ABS(" + ConnectionOwners.serverStarted(other) + " - "
+                        + owner.serverStarted() + ") < 2 FROM information_schema.PROCESSLIST WHERE ID = "
+                        + owner.connectionId()));
         if (!sameServer) {
             return;
         }
@@ -288,8 +284,7 @@ final class InnoDbUndoSession implements UndoSession {
 
     @Override
     public void cancel() throws SQLException {
-        try (InnoDbInspection inspection =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection inspection = InnoDbInspection.open(settings)) {
             inspection.cancel(owner);
         }
     }
@@ -325,13 +320,6 @@ final class InnoDbUndoSession implements UndoSession {
     }
 
     private static void execute(Connection connection, String command) throws SQLException {
-        DriverCalls.run(() -> {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(command);
-                while (statement.getMoreResults() || statement.getUpdateCount() >= 0) {
-                    // an error of a later statement shows here
-                }
-            }
-        });
+        DriverCalls.run(() -> Queries.executeCompound(connection, command));
     }
 }

@@ -4,10 +4,9 @@ import io.nemcon.agent.Position;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.innodb.undo.install.Identity;
 import io.nemcon.xa.redo.ReachedNumber;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -56,17 +55,10 @@ final class MariaDbWhereabouts implements Position<SQLException> {
 
     /** Returns the value of an expression over the log's row; null if there is none, or the server may lag behind. */
     private static @Nullable String tell(Connection connection, String what) throws SQLException {
-        String knowsClusters = ServerKind.isMySql(connection) ? null : text(connection, IS_THERE);
+        String knowsClusters = ServerKind.isMySql(connection) ? null : Queries.text(connection, IS_THERE);
         return knowsClusters == null
                 ? null
-                : text(connection, (knowsClusters.equals("1") ? UP_TO_DATE : "") + "SELECT " + what + WRITABLE);
-    }
-
-    private static @Nullable String text(Connection connection, String question) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
-            return row.next() ? row.getString(1) : null;
-        }
+                : Queries.text(connection, (knowsClusters.equals("1") ? UP_TO_DATE : "") + "SELECT " + what + WRITABLE);
     }
 
     @Override
@@ -88,7 +80,7 @@ final class MariaDbWhereabouts implements Position<SQLException> {
     public boolean succeeds(String before) throws SQLException {
         Matcher known = WORDS.matcher(before);
         return known.matches()
-                && known.group(1).equals(text(connection, "SELECT DATABASE()"))
-                && known.group(2).equals(text(connection, "SELECT " + Identity.SERVER));
+                && known.group(1).equals(Queries.text(connection, "SELECT DATABASE()"))
+                && known.group(2).equals(Queries.text(connection, "SELECT " + Identity.SERVER));
     }
 }

@@ -1,11 +1,11 @@
 package io.nemcon.xa.innodb.undo;
 
 import io.nemcon.xa.innodb.undo.procedure.Restoring;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.ChangedRowException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,10 +27,8 @@ final class RowProblems {
      */
     static ChangedRowException read(Connection connection, SQLException error) {
         String report = String.valueOf(error.getMessage());
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT @nemcon_problem")) {
-            String whole = row.next() ? row.getString(1) : null;
-            report = whole == null ? report : whole;
+        try {
+            report = Objects.requireNonNullElse(Queries.text(connection, "SELECT @nemcon_problem"), report);
         } catch (SQLException e) {
             error.addSuppressed(e);
         }

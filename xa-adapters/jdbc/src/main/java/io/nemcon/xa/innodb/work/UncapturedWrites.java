@@ -3,10 +3,9 @@ package io.nemcon.xa.innodb.work;
 import io.nemcon.xa.innodb.connection.Drivers;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.risk.WriteTargets;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
@@ -87,15 +86,7 @@ public final class UncapturedWrites {
     }
 
     private boolean isUnguarded(String name) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(IS_UNGUARDED)) {
-            for (int at = 1; at <= 3; at += 2) {
-                query.setString(at, own);
-                query.setString(at + 1, name);
-            }
-            try (ResultSet row = query.executeQuery()) {
-                return row.next();
-            }
-        }
+        return Queries.finds(connection, IS_UNGUARDED, own, name, own, name);
     }
 
     private static SQLException refusal(String message) {

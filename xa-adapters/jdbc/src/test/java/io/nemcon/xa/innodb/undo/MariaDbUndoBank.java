@@ -7,13 +7,13 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.innodb.undo.install.InnoDbUndoSchema;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestBank;
 import io.nemcon.xa.testkit.TestMariaDb;
-import io.nemcon.xa.undo.UndoLog;
 import io.nemcon.xa.undo.install.UndoSchema;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
@@ -163,7 +163,7 @@ abstract class MariaDbUndoBank extends TestBank {
         return transaction;
     }
 
-    UndoLog.State undo(Transaction transaction) throws SQLException {
+    UndoState undo(Transaction transaction) throws SQLException {
         try (Connection connection = connect()) {
             return log.undo(connection, id(transaction));
         }

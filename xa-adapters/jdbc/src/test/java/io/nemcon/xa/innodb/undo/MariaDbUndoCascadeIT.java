@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.install.UndoSchema.Capture;
 import io.nemcon.xa.undo.install.UndoSchema.Choice;
 import java.sql.Connection;
@@ -62,7 +62,7 @@ class MariaDbUndoCascadeIT extends MariaDbUndoBank {
                 "delete from author where id = 1",
                 "insert into author values (6, 'eve')",
                 "insert into book values (60, 6, 'eve', 1)");
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(all("author", "book", "review")).isEqualTo(before);
     }
 
@@ -99,11 +99,11 @@ class MariaDbUndoCascadeIT extends MariaDbUndoBank {
         assertBlocks(child, "delete from author where id = 2");
         assertBlocks(child, "update author set name = 'bea' where id = 2");
         execute("update author set id = 7 where id = 2");
-        assertThat(undo(child)).isEqualTo(State.UNDONE);
+        assertThat(undo(child)).isEqualTo(UndoState.UNDONE);
 
         Transaction removed = voted(orders, "delete from review where id = 100");
         assertBlocks(removed, "delete from author where id = 1");
-        assertThat(undo(removed)).isEqualTo(State.UNDONE);
+        assertThat(undo(removed)).isEqualTo(UndoState.UNDONE);
 
         Transaction grandchild = voted(orders, "update review set stars = 2 where id = 100");
         assertBlocks(grandchild, "delete from author where id = 1");
@@ -130,7 +130,7 @@ class MariaDbUndoCascadeIT extends MariaDbUndoBank {
         assertBlocks(transaction, "delete from node where id = 1");
         assertBlocks(transaction, "delete from node where id = 10");
         execute("delete from node where id = 60");
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         execute("delete from node where id = 1");
         assertThat(ask("select group_concat(id) from node")).isEqualTo("50");

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.ChangedRowException;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -30,7 +30,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
     private List<String> settle(Transaction transaction) throws SQLException {
         try (Connection connection = connect()) {
             List<String> skipped = log.undoSkippingConflicts(connection, id(transaction));
-            assertThat(log.stateOf(connection, id(transaction))).isEqualTo(State.UNDONE);
+            assertThat(log.stateOf(connection, id(transaction))).isEqualTo(UndoState.UNDONE);
             return skipped;
         }
     }
@@ -108,7 +108,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
                 "update item set price = 21 where id = 2",
                 "update item set price = 40 where id = 1");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(ask(ITEMS)).isEqualTo("1=40,2=21,3=30");
     }
@@ -127,7 +127,7 @@ class MariaDbUndoCheckIT extends MariaDbUndoBank {
             holder.rollback();
         }
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(ask(ITEMS)).isEqualTo("1=10,2=20");
     }
 }

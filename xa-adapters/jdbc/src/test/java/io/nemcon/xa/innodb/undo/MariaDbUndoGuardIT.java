@@ -8,10 +8,10 @@ import io.nemcon.client.branch.OnePhaseEnd;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.ChangedRowException;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -87,7 +87,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
     }
 
     private void assertUndone(Transaction transaction, String before) throws SQLException {
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(all("person", "pet")).isEqualTo(before);
     }
 
@@ -214,7 +214,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
             writer.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             gap.setAutoCommit(false);
             ask(gap, "select 1 from nemcon_news where number = " + drawn + " for update");
-            Future<State> undo = inBackground(() -> undo(transaction));
+            Future<UndoState> undo = inBackground(() -> undo(transaction));
             await().until(() ->
                     ask("select 1 from information_schema.processlist where info like 'INSERT INTO nemcon_news%'")
                             != null);
@@ -227,7 +227,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
 
             gap.rollback();
 
-            assertThat(undo.get()).isEqualTo(State.UNDONE);
+            assertThat(undo.get()).isEqualTo(UndoState.UNDONE);
             assertThat(refusal.get()).contains("being undone");
         }
         assertThat(all("person", "pet")).isEqualTo(before);
@@ -368,7 +368,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
         String before = all("person", "pet");
         Transaction transaction = transactions.begin();
         execute(orders, "update person set age = 11 where id = 1");
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         var answer = endWorkAndGetBranch(transaction).prepare();
         transaction.branch("orders").release();
@@ -513,7 +513,7 @@ class MariaDbUndoGuardIT extends MariaDbUndoBank {
                 Statement statement = connection.createStatement()) {
             statement.execute("call nemcon_join()");
 
-            assertThat(log.undo(connection, id(transaction))).isEqualTo(State.UNDONE);
+            assertThat(log.undo(connection, id(transaction))).isEqualTo(UndoState.UNDONE);
         }
         assertThat(all("person", "pet")).isEqualTo(before);
     }

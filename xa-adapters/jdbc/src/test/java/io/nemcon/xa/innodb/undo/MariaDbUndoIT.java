@@ -7,8 +7,8 @@ import io.nemcon.client.branch.BranchEnd;
 import io.nemcon.core.commit.Ended;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.undo.UndoLog.State;
 import org.junit.jupiter.api.Test;
 
 /** A transaction whose phase one is a local one, from its first statement to its end. */
@@ -24,7 +24,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
         execute(single, "call hidden()");
         transactions.rollback();
 
-        assertThat(undo(voted(single, WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(single, WITHDRAW_TEN))).isEqualTo(UndoState.UNDONE);
         assertThat(all("account")).isEqualTo(before);
     }
 
@@ -93,7 +93,7 @@ class MariaDbUndoIT extends MariaDbUndoBank {
                 "insert into item (region, no, name) values (1, 14, 'back')",
                 "delete from account");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("item", "account")).isEqualTo(before);
         assertThat(ask("select count(*) from nemcon_images")).isEqualTo("0");

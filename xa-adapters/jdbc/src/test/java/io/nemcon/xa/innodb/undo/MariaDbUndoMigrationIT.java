@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.undo.Undo;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -43,7 +43,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         assertIntact();
         NemconDataSource orders = open("orders");
         commit(voted(orders, WITHDRAW_TEN));
-        assertThat(undo(voted(orders, WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(orders, WITHDRAW_TEN))).isEqualTo(UndoState.UNDONE);
         Transaction undecided = voted(orders, WITHDRAW_TEN);
 
         try (Connection connection = connect()) {
@@ -56,7 +56,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         }
 
         assertThat(install().steps()).isEmpty();
-        assertThat(undo(undecided)).isEqualTo(State.UNDONE);
+        assertThat(undo(undecided)).isEqualTo(UndoState.UNDONE);
         commit(voted(orders, WITHDRAW_TEN));
         assertThat(ask("select balance from account where id = 1")).isEqualTo("80");
     }
@@ -75,7 +75,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         assertIntact();
         assertThatThrownBy(() -> execute("set innodb_lock_wait_timeout = 0", WITHDRAW_TEN))
                 .hasMessageContaining(undecided.gtrid.toString());
-        assertThat(undo(undecided)).isEqualTo(State.UNDONE);
+        assertThat(undo(undecided)).isEqualTo(UndoState.UNDONE);
         withdrawTen(orders);
         execute(orders, "call commits()");
         assertThat(ask("select count(*) from nemcon_branch where state = 'V'")).isEqualTo("1");
@@ -93,7 +93,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         NemconDataSource orders = open("orders");
         execute("create table item (id int primary key)");
         install();
-        assertThat(undo(voted(orders, "insert into item values (1)"))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(orders, "insert into item values (1)"))).isEqualTo(UndoState.UNDONE);
         assertThat(ask("select count(*) from item")).isEqualTo("0");
     }
 
@@ -134,7 +134,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
                         orders,
                         "insert /* not Later */ into item values (length('Later'))",
                         "select * from Later join shelf")))
-                .isEqualTo(State.UNDONE);
+                .isEqualTo(UndoState.UNDONE);
         for (String sql : List.of(
                 "insert into Later values (2, null)",
                 "insert into `undo_bank`.`recent` values (2)",
@@ -258,7 +258,7 @@ class MariaDbUndoMigrationIT extends MariaDbUndoBank {
         Undo.in(url, null, null).update();
 
         assertIntact();
-        assertThat(undo(voted(open("orders"), WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(open("orders"), WITHDRAW_TEN))).isEqualTo(UndoState.UNDONE);
         assertThat(ask("select balance from account where id = 1")).isEqualTo("100");
     }
 }

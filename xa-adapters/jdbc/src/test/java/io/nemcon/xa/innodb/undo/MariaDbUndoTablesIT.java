@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
     /** As an agent elsewhere may be set up. */
-    private State undoFromElsewhere(Transaction transaction) throws SQLException {
+    private UndoState undoFromElsewhere(Transaction transaction) throws SQLException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("set time_zone = '+05:45', sql_mode = 'ANSI,TRADITIONAL,PAD_CHAR_TO_FULL_LENGTH'");
@@ -62,7 +62,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "insert into `every ``kind` (p) values (point(5, 5))",
                 "update `every ``kind` set id = 3 where id = 7");
 
-        assertThat(undoFromElsewhere(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undoFromElsewhere(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all(table)).isEqualTo(before);
     }
@@ -94,7 +94,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "delete from thing where id = 3");
         assertThat(ask("select changes from total")).isEqualTo("504");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("journal", "total", "thing")).isEqualTo(before);
         execute("update thing set price = 0", "insert into thing values (4, 1, 0)");
@@ -122,7 +122,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "update boss set tx = 3, seq = 3 where tx = 4");
         assertThat(ask("select group_concat(tx order by tx) from boss")).isEqualTo("1,3,10");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("boss", "noted")).isEqualTo(before);
     }
@@ -156,7 +156,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "delete from image where state = 'b'",
                 "insert into image (guard, state) values (3, 'a')");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("part", "wide", "image")).isEqualTo(before);
     }
@@ -181,12 +181,12 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
 
         assertThat(undo(voted(orders, "update first set n = 10 where id = 1")))
                 .as("hidden by a trigger")
-                .isEqualTo(State.UNDONE);
+                .isEqualTo(UndoState.UNDONE);
         assertThat(all("first", "second")).isEqualTo(before);
 
         assertThat(undo(voted(orders, "call hiding()", "update first set n = 10 where id = 1")))
                 .as("hidden by a routine")
-                .isEqualTo(State.UNDONE);
+                .isEqualTo(UndoState.UNDONE);
         assertThat(all("first", "second")).isEqualTo(before);
 
         transactions.begin();
@@ -204,11 +204,11 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         }
         assertThat(endWorkAndGetBranch(partly).prepare().vote()).hasToString("YES");
         partly.branch("orders").release();
-        assertThat(undo(partly)).as("to a savepoint").isEqualTo(State.UNDONE);
+        assertThat(undo(partly)).as("to a savepoint").isEqualTo(UndoState.UNDONE);
 
         Transaction after = voted(orders, "insert into second (id) values (1), (2)");
         assertThat(ask("select images from nemcon_branch where state = 'V'")).isEqualTo("2");
-        assertThat(undo(after)).isEqualTo(State.UNDONE);
+        assertThat(undo(after)).isEqualTo(UndoState.UNDONE);
         assertThat(all("first", "second")).isEqualTo(before);
     }
 
@@ -227,7 +227,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "update item set n = 'x' where id = 2");
         assertThat(ask("select group_concat(n) from item")).isEqualTo("0,0");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("item")).isEqualTo(before);
     }
@@ -245,7 +245,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         assertThatThrownBy(() -> execute("insert into page (id, title, slug) values (3, 'One', 'one')"))
                 .hasMessageContaining("transaction " + transaction.gtrid);
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(all("page")).isEqualTo(before);
     }
 
@@ -271,7 +271,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         assertThat(endWorkAndGetBranch(transaction).prepare().vote()).hasToString("YES");
         transaction.branch("orders").release();
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("account")).isEqualTo(before);
     }
@@ -286,7 +286,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         commit(voted(orders, "insert into item (id) values (1), (2)", "update item set n = 1 where id = 1"));
         Transaction plain = voted(orders, "update item set n = 2", "update item set n = 2");
         assertThat(ask(counted)).isEqualTo("4 of 4");
-        assertThat(undo(plain)).isEqualTo(State.UNDONE);
+        assertThat(undo(plain)).isEqualTo(UndoState.UNDONE);
 
         Transaction failing = transactions.begin();
         execute(orders, "insert into item (id) values (3)");
@@ -295,7 +295,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         assertThat(endWorkAndGetBranch(failing).prepare().vote()).hasToString("YES");
         failing.branch("orders").release();
         assertThat(ask(counted)).isEqualTo("1 of 1");
-        assertThat(undo(failing)).isEqualTo(State.UNDONE);
+        assertThat(undo(failing)).isEqualTo(UndoState.UNDONE);
 
         Transaction partly = transactions.begin();
         try (Connection connection = orders.getConnection();
@@ -308,7 +308,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
         assertThat(endWorkAndGetBranch(partly).prepare().vote()).hasToString("YES");
         partly.branch("orders").release();
         assertThat(ask(counted)).isEqualTo("1 of 1");
-        assertThat(undo(partly)).isEqualTo(State.UNDONE);
+        assertThat(undo(partly)).isEqualTo(UndoState.UNDONE);
     }
 
     /** As seeds 141 and 162 of the proof found it. */
@@ -324,7 +324,7 @@ class MariaDbUndoTablesIT extends MariaDbUndoBank {
                 "update place set at = st_geomfromtext('POINT(3 4)', 4326), b = b'1110101010' where id = 1",
                 "update ignore place set id = 9, at = st_geomfromtext('POINT(1 2)', 4326), b = b'1010101011' order by id");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(all("place")).isEqualTo(before);
     }
 }

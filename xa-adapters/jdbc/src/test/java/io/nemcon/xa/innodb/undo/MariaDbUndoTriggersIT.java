@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.xa.NemconDataSource;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -56,7 +56,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
                 "update lookup set title = 'by hand' where id = 4");
         assertThat(ask("select group_concat(title order by id) from lookup")).isEqualTo("again,by hand");
 
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
         assertThat(all("page", "lookup", "counter")).isEqualTo(before);
         assertThat(ask("select count(*) from nemcon_images")).isEqualTo("0");
 
@@ -84,7 +84,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
                 "update line set price = 5",
                 "delete from line where basket = 2",
                 "delete from basket where id = 2");
-        assertThat(undo(transaction)).isEqualTo(State.UNDONE);
+        assertThat(undo(transaction)).isEqualTo(UndoState.UNDONE);
 
         assertThat(all("basket", "line")).isEqualTo(before);
     }
@@ -105,7 +105,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
         assertThat(refusalOf(orders, "update entry set state = 2")).contains("no way back", "forward");
 
         assertThat(all("entry", "account")).isEqualTo(before);
-        assertThat(undo(voted(orders, WITHDRAW_TEN))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(orders, WITHDRAW_TEN))).isEqualTo(UndoState.UNDONE);
         assertThat(all("entry", "account")).isEqualTo(before);
 
         Transaction alone = transactions.begin();
@@ -194,7 +194,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
 
         Transaction transaction = voted(orders, "insert into entry values (1, 1)");
         try (Connection connection = connect()) {
-            assertThat(log.undo(connection, id(transaction))).isEqualTo(State.UNDONE);
+            assertThat(log.undo(connection, id(transaction))).isEqualTo(UndoState.UNDONE);
             assertThat(ask(connection, "select @nemcon_undoing")).isNull();
         }
 
@@ -218,7 +218,7 @@ class MariaDbUndoTriggersIT extends MariaDbUndoBank {
         assertThat(query(orders, "select concat_ws(' ', @@time_zone, @@foreign_key_checks + 0, @nemcon_undoing)"))
                 .isEqualTo("+03:00 1");
         transactions.rollback();
-        assertThat(undo(voted(orders, "update entry set state = 5"))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(orders, "update entry set state = 5"))).isEqualTo(UndoState.UNDONE);
         assertThat(ask("select state from entry")).isEqualTo("4");
     }
 

@@ -9,6 +9,7 @@ import io.nemcon.xa.NemconDataSource;
 import io.nemcon.xa.NemconDataSourceBuilder;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.innodb.check.InnoDbFacts;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Connecting;
@@ -16,7 +17,6 @@ import io.nemcon.xa.spi.Mode;
 import io.nemcon.xa.testkit.FakeTransactions.Transaction;
 import io.nemcon.xa.testkit.TestMySql;
 import io.nemcon.xa.undo.Undo;
-import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.install.UndoSchema.Step;
 import java.sql.SQLException;
 import java.util.List;
@@ -67,11 +67,11 @@ class MySqlUndoIT extends MariaDbUndoIT {
 
         commit(first);
         execute("update account set balance = balance - 1 where id = 1");
-        assertThat(undo(second)).isEqualTo(State.UNDONE);
+        assertThat(undo(second)).isEqualTo(UndoState.UNDONE);
         assertThat(ask("select balance from account where id = 1")).isEqualTo("89");
         assertThat(all("item")).isEqualTo(before);
         NemconDataSource again = open("orders");
-        assertThat(undo(voted(again, "update item set n = 3"))).isEqualTo(State.UNDONE);
+        assertThat(undo(voted(again, "update item set n = 3"))).isEqualTo(UndoState.UNDONE);
         commit(voted(again, "update item set n = 4"));
         execute("update item set n = 5");
     }
@@ -91,7 +91,7 @@ class MySqlUndoIT extends MariaDbUndoIT {
         transactions.rollback();
 
         assertThat(undo(voted(orders, update + " where i.id = 2", "update item set n = null")))
-                .isEqualTo(State.UNDONE);
+                .isEqualTo(UndoState.UNDONE);
         assertThat(all("item", "account")).isEqualTo(before);
     }
 

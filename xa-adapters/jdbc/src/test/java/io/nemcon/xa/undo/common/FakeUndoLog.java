@@ -1,5 +1,6 @@
 package io.nemcon.xa.undo.common;
 
+import io.nemcon.agent.Position;
 import io.nemcon.agent.WitnessedBranch;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.id.GroupId;
@@ -7,6 +8,8 @@ import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.recovery.Listed;
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.UndoLog;
@@ -27,7 +30,7 @@ public final class FakeUndoLog implements UndoLog {
 
     private static final AtomicInteger DATABASE_COUNTER = new AtomicInteger();
 
-    public final Map<BranchId, State> branchStates = new ConcurrentHashMap<>();
+    public final Map<BranchId, UndoState> branchStates = new ConcurrentHashMap<>();
 
     /**
      * The branches whose undo fails because a write has bypassed the undo triggers, each with the exception to throw.
@@ -87,14 +90,14 @@ public final class FakeUndoLog implements UndoLog {
     public List<Listed> listUndecided(Connection connection) throws SQLException {
         recordCallAndMaybeFail(connection);
         return branchStates.entrySet().stream()
-                .filter(entry -> entry.getValue() == State.VOTED || entry.getValue() == State.UNDOING)
+                .filter(entry -> entry.getValue() == UndoState.VOTED || entry.getValue() == UndoState.UNDOING)
                 .map(entry -> new Listed(entry.getKey(), entry.getKey().toString(), 0))
                 .toList();
     }
 
     @Override
-    public State stateOf(Connection connection, BranchId branch) {
-        return branchStates.getOrDefault(branch, State.ABSENT);
+    public UndoState stateOf(Connection connection, BranchId branch) {
+        return branchStates.getOrDefault(branch, UndoState.ABSENT);
     }
 
     @Override
@@ -104,20 +107,20 @@ public final class FakeUndoLog implements UndoLog {
         commitBatches.add(branches);
         int committed = 0;
         for (BranchId branch : branches) {
-            committed += branchStates.replace(branch, State.VOTED, State.COMMITTED) ? 1 : 0;
+            committed += branchStates.replace(branch, UndoState.VOTED, UndoState.COMMITTED) ? 1 : 0;
         }
         return committed;
     }
 
     @Override
-    public State undo(Connection connection, BranchId branch) throws SQLException {
+    public UndoState undo(Connection connection, BranchId branch) throws SQLException {
         recordCallAndMaybeFail(connection);
         if (undoConflicts.containsKey(branch)) {
-            branchStates.put(branch, State.UNDOING);
+            branchStates.put(branch, UndoState.UNDOING);
             throw undoConflicts.get(branch);
         }
         return branchStates.merge(
-                branch, State.UNDONE, (before, undone) -> before == State.COMMITTED ? before : undone);
+                branch, UndoState.UNDONE, (before, undone) -> before == UndoState.COMMITTED ? before : undone);
     }
 
     @Override
@@ -128,6 +131,41 @@ public final class FakeUndoLog implements UndoLog {
     @Override
     public void deleteFinished(Connection connection, GroupId group, List<BranchId> branches) {
         branchStates.keySet().removeAll(branches);
+    }
+
+    @Override
+    public List<String> undoSkippingConflicts(Connection connection, BranchId branch) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int purgeExpired(Connection connection, int max) {
+        return 0;
+    }
+
+    @Override
+    public Backlog backlog(Connection connection) {
+        return new Backlog(0, 0, 0);
+    }
+
+    @Override
+    public DecisionTable decisionTable() {
+        return new DecisionTable();
+    }
+
+    @Override
+    public boolean isRestoreCheckDue() {
+        return false;
+    }
+
+    @Override
+    public Position<SQLException> positionReader(Connection connection) {
+        return () -> 0;
+    }
+
+    @Override
+    public String manualCommitSql(BranchId branch) {
+        return "";
     }
 
     @Override

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.undo.Settler;
-import io.nemcon.xa.undo.UndoLog.State;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,11 +34,11 @@ class SettlerTest {
 
     private BranchId preparedBranch(int number) {
         BranchId branch = FakeUndoLog.branch(number);
-        log.branchStates.put(branch, State.VOTED);
+        log.branchStates.put(branch, UndoState.VOTED);
         return branch;
     }
 
-    private CompletableFuture<State> commitAsync(BranchId branch) {
+    private CompletableFuture<UndoState> commitAsync(BranchId branch) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -54,7 +54,7 @@ class SettlerTest {
      * Starts one commit that blocks until the latch opens, and returns when the other threads' commits are queued
      * behind it.
      */
-    private List<CompletableFuture<State>> queueCommitsBehindBlockedOne(CountDownLatch unblock)
+    private List<CompletableFuture<UndoState>> queueCommitsBehindBlockedOne(CountDownLatch unblock)
             throws InterruptedException {
         CountDownLatch firstCommitStarted = new CountDownLatch(1);
         log.beforeCommit = () -> {
@@ -65,7 +65,7 @@ class SettlerTest {
                 Thread.currentThread().interrupt();
             }
         };
-        List<CompletableFuture<State>> commits = new ArrayList<>();
+        List<CompletableFuture<UndoState>> commits = new ArrayList<>();
         commits.add(commitAsync(preparedBranch(1)));
         firstCommitStarted.await();
         for (int i = 2; i <= THREADS; i++) {
@@ -80,11 +80,11 @@ class SettlerTest {
     @Test
     void commitsArrivingDuringRunningCommitAreBatchedIntoOneStatement() throws Exception {
         CountDownLatch unblock = new CountDownLatch(1);
-        List<CompletableFuture<State>> commits = queueCommitsBehindBlockedOne(unblock);
+        List<CompletableFuture<UndoState>> commits = queueCommitsBehindBlockedOne(unblock);
         unblock.countDown();
 
-        for (CompletableFuture<State> commit : commits) {
-            assertThat(commit.get()).isEqualTo(State.COMMITTED);
+        for (CompletableFuture<UndoState> commit : commits) {
+            assertThat(commit.get()).isEqualTo(UndoState.COMMITTED);
         }
         assertThat(log.commitBatches).extracting(List::size).containsExactly(1, THREADS - 1);
         assertThat(log.countOpenConnections()).isEqualTo(1);
@@ -93,15 +93,15 @@ class SettlerTest {
     @Test
     void lostConnectionFailsOnlyTheCurrentBatchOfCommits() throws Exception {
         CountDownLatch unblock = new CountDownLatch(1);
-        List<CompletableFuture<State>> commits = queueCommitsBehindBlockedOne(unblock);
+        List<CompletableFuture<UndoState>> commits = queueCommitsBehindBlockedOne(unblock);
         log.remainingFailures.set(1);
         unblock.countDown();
 
         assertThatThrownBy(() -> commits.get(0).get()).hasRootCauseMessage("no answer");
-        for (CompletableFuture<State> commit : commits.subList(1, THREADS)) {
-            assertThat(commit.get()).isEqualTo(State.COMMITTED);
+        for (CompletableFuture<UndoState> commit : commits.subList(1, THREADS)) {
+            assertThat(commit.get()).isEqualTo(UndoState.COMMITTED);
         }
-        assertThat(committer.commit(FakeUndoLog.branch(1)).state()).isEqualTo(State.COMMITTED);
+        assertThat(committer.commit(FakeUndoLog.branch(1)).state()).isEqualTo(UndoState.COMMITTED);
         assertThat(log.countOpenConnections()).isEqualTo(1);
     }
 
@@ -113,19 +113,19 @@ class SettlerTest {
                 .isFalse();
         Thread.currentThread().interrupt();
 
-        assertThat(committer.commit(branch).state()).isEqualTo(State.COMMITTED);
+        assertThat(committer.commit(branch).state()).isEqualTo(UndoState.COMMITTED);
         assertThat(Thread.interrupted()).isTrue();
     }
 
     @Test
     void alreadyUndoneBranchInBatchIsReportedAsUndoneWhileOthersCommit() throws Exception {
         CountDownLatch unblock = new CountDownLatch(1);
-        List<CompletableFuture<State>> commits = queueCommitsBehindBlockedOne(unblock);
-        log.branchStates.put(FakeUndoLog.branch(7), State.UNDONE);
+        List<CompletableFuture<UndoState>> commits = queueCommitsBehindBlockedOne(unblock);
+        log.branchStates.put(FakeUndoLog.branch(7), UndoState.UNDONE);
         unblock.countDown();
 
-        assertThat(commits.get(6).get()).isEqualTo(State.UNDONE);
-        assertThat(commits.get(7).get()).isEqualTo(State.COMMITTED);
+        assertThat(commits.get(6).get()).isEqualTo(UndoState.UNDONE);
+        assertThat(commits.get(7).get()).isEqualTo(UndoState.COMMITTED);
     }
 
     @Test
@@ -134,7 +134,7 @@ class SettlerTest {
         committer.close();
         assertThat(log.countOpenConnections()).isZero();
 
-        assertThat(committer.commit(preparedBranch(2)).state()).isEqualTo(State.COMMITTED);
+        assertThat(committer.commit(preparedBranch(2)).state()).isEqualTo(UndoState.COMMITTED);
         assertThat(log.countOpenConnections()).isZero();
     }
 }

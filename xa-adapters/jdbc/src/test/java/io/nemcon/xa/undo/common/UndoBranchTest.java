@@ -13,6 +13,7 @@ import io.nemcon.core.commit.Ended;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
 import io.nemcon.xa.engine.ObservedWork;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -21,7 +22,6 @@ import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.ChangedRowException;
 import io.nemcon.xa.undo.Settler;
 import io.nemcon.xa.undo.UndoCommands;
-import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.UndoSession;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -92,7 +92,7 @@ class UndoBranchTest {
         @Override
         public void commitPhaseOne(BranchId id, boolean decided) throws SQLException {
             if (prepareReachesDatabase) {
-                log.branchStates.put(id, decided ? State.COMMITTED : State.VOTED);
+                log.branchStates.put(id, decided ? UndoState.COMMITTED : UndoState.VOTED);
             }
             if (prepareFailure != null) {
                 throw prepareFailure;
@@ -193,7 +193,7 @@ class UndoBranchTest {
         prepareSuccessfully();
 
         assertThat(branch.commit()).isEqualTo(BranchEnd.COMMITTED);
-        assertThat(log.branchStates).containsEntry(ID, State.COMMITTED);
+        assertThat(log.branchStates).containsEntry(ID, UndoState.COMMITTED);
     }
 
     @Test
@@ -238,7 +238,7 @@ class UndoBranchTest {
 
         assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
         assertThat(session.terminated).isTrue();
-        assertThat(log.branchStates).containsEntry(ID, State.UNDONE);
+        assertThat(log.branchStates).containsEntry(ID, UndoState.UNDONE);
     }
 
     @Test
@@ -248,7 +248,7 @@ class UndoBranchTest {
         log.damageDescription = "table accounts has a new column"; // Irrelevant to an unprepared branch.
 
         assertThat(branch.prepare().vote()).isEqualTo(Vote.NO);
-        assertThat(log.branchStates).containsEntry(ID, State.UNDONE);
+        assertThat(log.branchStates).containsEntry(ID, UndoState.UNDONE);
     }
 
     @Test
@@ -264,7 +264,7 @@ class UndoBranchTest {
         session.prepareReachesDatabase = false;
 
         assertThat(branch.commitOnePhase().ended()).isEqualTo(Ended.ROLLED_BACK);
-        assertThat(log.branchStates).containsEntry(ID, State.UNDONE);
+        assertThat(log.branchStates).containsEntry(ID, UndoState.UNDONE);
     }
 
     @Test
@@ -288,6 +288,6 @@ class UndoBranchTest {
 
         assertThat(result.ended()).isEqualTo(Ended.UNSETTLED);
         assertThat(result.why()).contains("trigger nemcon_undo of accounts is disabled");
-        assertThat(log.branchStates).containsEntry(ID, State.VOTED);
+        assertThat(log.branchStates).containsEntry(ID, UndoState.VOTED);
     }
 }

@@ -8,8 +8,8 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
+import io.nemcon.xa.engine.UndoState;
 import io.nemcon.xa.undo.ChangedRowException;
-import io.nemcon.xa.undo.UndoLog.State;
 import io.nemcon.xa.undo.UndoRecovery;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -35,8 +35,8 @@ class UndoRecoveryTest {
 
     @Test
     void preparedBranchesAreListedAndCanBeCommittedOrRolledBack() throws Exception {
-        log.branchStates.put(FIRST_BRANCH, State.VOTED);
-        log.branchStates.put(SECOND_BRANCH, State.VOTED);
+        log.branchStates.put(FIRST_BRANCH, UndoState.VOTED);
+        log.branchStates.put(SECOND_BRANCH, UndoState.VOTED);
         assertThat(recovery.prepared())
                 .extracting(Listed::branch)
                 .containsExactlyInAnyOrder(FIRST_BRANCH, SECOND_BRANCH);
@@ -52,7 +52,7 @@ class UndoRecoveryTest {
 
     @Test
     void alreadyCommittedBranchAcceptsCommitAndRefusesRollback() throws Exception {
-        log.branchStates.put(FIRST_BRANCH, State.COMMITTED);
+        log.branchStates.put(FIRST_BRANCH, UndoState.COMMITTED);
 
         assertThat(recovery.commit(recoveryScanEntry(FIRST_BRANCH))).isEmpty();
         assertThat(recovery.rollback(recoveryScanEntry(FIRST_BRANCH))).isEqualTo("the branch is COMMITTED");
@@ -60,8 +60,8 @@ class UndoRecoveryTest {
 
     @Test
     void externallyChangedRowBlocksUndoOfAffectedBranchOnly() throws Exception {
-        log.branchStates.put(FIRST_BRANCH, State.VOTED);
-        log.branchStates.put(SECOND_BRANCH, State.VOTED);
+        log.branchStates.put(FIRST_BRANCH, UndoState.VOTED);
+        log.branchStates.put(SECOND_BRANCH, UndoState.VOTED);
         log.undoConflicts.put(
                 FIRST_BRANCH, new ChangedRowException("accounts", "id=5", "balance is 70, the branch had left 90"));
 
@@ -77,7 +77,7 @@ class UndoRecoveryTest {
 
     @Test
     void recoveryScanReconnectsAfterConnectionFailure() throws Exception {
-        log.branchStates.put(FIRST_BRANCH, State.VOTED);
+        log.branchStates.put(FIRST_BRANCH, UndoState.VOTED);
         log.remainingFailures.set(1);
 
         assertThatThrownBy(recovery::prepared).isInstanceOf(ResourceUnreachableException.class);

@@ -178,8 +178,7 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public void cancel() throws SQLException {
-        try (InnoDbInspection server =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
             server.cancel(session.owner());
         }
     }

@@ -26,12 +26,11 @@ import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 
 /**
@@ -122,11 +121,8 @@ public final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Own
      * have created it since.
      */
     private void requireTable(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(table.catalog("1"))) {
-            if (!row.next()) {
-                throw new SQLException("resource " + settings.name() + ": " + hindrance);
-            }
+        if (!Queries.finds(connection, table.catalog("1"))) {
+            throw new SQLException("resource " + settings.name() + ": " + hindrance);
         }
         hindrance = "";
     }

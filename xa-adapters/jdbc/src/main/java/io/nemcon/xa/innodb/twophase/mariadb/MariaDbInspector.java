@@ -23,7 +23,14 @@ import java.util.function.Supplier;
  * Asks MariaDB about one branch over new connections. Others can end a branch only once its own connection is gone, and
  * the answer to their command is no proof: the branch's row in the witness table is. Used by one thread at a time.
  */
-final class MariaDbInspector implements Inspector {
+record MariaDbInspector(
+        AdapterSettings settings,
+        WitnessTable table,
+        Departures departures,
+        BranchId branch,
+        Owner owner,
+        Supplier<OnePhaseCommit> onePhase)
+        implements Inspector {
 
     /**
      * A commit that was sent without waiting for a decision.
@@ -32,28 +39,6 @@ final class MariaDbInspector implements Inspector {
      * @param sentNanos when it was sent: rows are removed in the end
      */
     record OnePhaseCommit(CommitKind kind, boolean witnessed, long sentNanos) {}
-
-    private final AdapterSettings settings;
-    private final WitnessTable table;
-    private final Departures departures;
-    private final BranchId branch;
-    private final Owner owner;
-    private final Supplier<OnePhaseCommit> onePhase;
-
-    MariaDbInspector(
-            AdapterSettings settings,
-            WitnessTable table,
-            Departures departures,
-            BranchId branch,
-            Owner owner,
-            Supplier<OnePhaseCommit> onePhase) {
-        this.settings = settings;
-        this.table = table;
-        this.departures = departures;
-        this.branch = branch;
-        this.owner = owner;
-        this.onePhase = onePhase;
-    }
 
     @Override
     public Inspection open(Doubt doubt, Witness witness, long timeoutMs) throws SQLException {

@@ -1,12 +1,11 @@
 package io.nemcon.xa.innodb.twophase.mariadb;
 
 import io.nemcon.agent.NumberedPlace;
-import io.nemcon.xa.innodb.connection.Queries;
 import io.nemcon.xa.innodb.tables.WitnessTable;
 import io.nemcon.xa.innodb.undo.install.Identity;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +44,8 @@ final class MariaDbPlace {
         if (stored != null) {
             return stored;
         }
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(table.tryToNumber(ThreadLocalRandom.current().nextLong(1, NUMBER_MAX)));
-        }
+        Queries.execute(
+                connection, table.tryToNumber(ThreadLocalRandom.current().nextLong(1, NUMBER_MAX)));
         return storedNumber(connection, table);
     }
 

@@ -12,6 +12,7 @@ import io.nemcon.xa.innodb.twophase.InnoDbKeeping;
 import io.nemcon.xa.innodb.xid.InnoDbXid;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.DriverCalls;
+import io.nemcon.xa.sql.Queries;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -197,14 +198,7 @@ final class MariaDbSession {
     }
 
     private void execute(String command) throws SQLException {
-        DriverCalls.run(() -> {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(command);
-                while (statement.getMoreResults() || statement.getUpdateCount() >= 0) {
-                    // an error of a later statement shows here
-                }
-            }
-        });
+        DriverCalls.run(() -> Queries.executeCompound(connection, command));
     }
 
     /** Restores the connection's settings, so that it can go back to the pool. Only once its branch is over. */

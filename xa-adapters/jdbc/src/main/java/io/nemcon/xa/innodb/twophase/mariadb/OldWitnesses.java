@@ -8,9 +8,9 @@ import io.nemcon.core.id.ResourceName;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.innodb.tables.WitnessTable;
 import io.nemcon.xa.innodb.xid.InnoDbXid;
+import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -80,19 +80,15 @@ final class OldWitnesses {
     }
 
     private List<Row> rows(Connection connection, GroupId group, int max) throws SQLException {
-        List<Row> found = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement(table.old(group, resource.hash()))) {
-            select.setLong(1, TimeUnit.MILLISECONDS.toMicros(AGE_MIN_MS));
-            select.setLong(2, behindPreparedAt);
-            select.setLong(3, behindPreparedAt);
-            select.setBytes(4, behindKey);
-            select.setInt(5, max);
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    found.add(new Row(rows.getBytes(1), rows.getLong(2), rows.getBoolean(3), rows.getLong(4)));
-                }
-            }
-        }
+        List<Row> found = Queries.list(
+                connection,
+                table.old(group, resource.hash()),
+                row -> new Row(row.getBytes(1), row.getLong(2), row.getBoolean(3), row.getLong(4)),
+                TimeUnit.MILLISECONDS.toMicros(AGE_MIN_MS),
+                behindPreparedAt,
+                behindPreparedAt,
+                behindKey,
+                max);
         for (Row row : found) {
             highestTold = Math.max(highestTold, row.preparedAt());
         }

@@ -34,8 +34,7 @@ final class WitnessTableMaker {
      *     usable
      */
     synchronized void make() throws SQLException {
-        try (InnoDbInspection server =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
             server.execute(table.create(server.nowMicros()));
             LOG.info(
                     "resource {}: created the table {} for commit markers, which show recovery whether a branch"

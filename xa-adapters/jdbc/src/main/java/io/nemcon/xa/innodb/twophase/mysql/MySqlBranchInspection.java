@@ -18,32 +18,15 @@ import java.sql.SQLException;
  * Asks MySQL about one branch whose own connection is lost. That session is ended first, so that it holds no locks and
  * none of its commands can arrive later. Used by one thread.
  */
-final class MySqlBranchInspection implements Inspection {
-
-    private final InnoDbInspection server;
-    private final WitnessRows rows;
-    private final Departures departures;
-    private final BranchId branch;
-    private final Owner owner;
-    private final Doubt doubt;
-    private final Witness marker;
-
-    MySqlBranchInspection(
-            InnoDbInspection server,
-            WitnessRows rows,
-            Departures departures,
-            BranchId branch,
-            Owner owner,
-            Doubt doubt,
-            Witness marker) {
-        this.server = server;
-        this.rows = rows;
-        this.departures = departures;
-        this.branch = branch;
-        this.owner = owner;
-        this.doubt = doubt;
-        this.marker = marker;
-    }
+record MySqlBranchInspection(
+        InnoDbInspection server,
+        WitnessRows rows,
+        Departures departures,
+        BranchId branch,
+        Owner owner,
+        Doubt doubt,
+        Witness marker)
+        implements Inspection {
 
     @Override
     public void limitAnswers(long timeoutMs) throws SQLException {

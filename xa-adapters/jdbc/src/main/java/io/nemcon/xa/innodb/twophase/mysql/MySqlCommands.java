@@ -289,8 +289,7 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
 
     @Override
     public void cancel() throws SQLException {
-        try (InnoDbInspection server =
-                InnoDbInspection.open(settings, settings.verifyTimeout().toMillis())) {
+        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
             server.cancel(owner);
         }
     }

@@ -11,6 +11,7 @@ import io.nemcon.xa.innodb.undo.model.Names;
 import io.nemcon.xa.innodb.undo.model.Reference;
 import io.nemcon.xa.innodb.undo.model.UniqueKey;
 import io.nemcon.xa.innodb.undo.model.WatchedTable;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.Tokens;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -65,11 +66,7 @@ final class Catalog {
                 row -> row.getString(1)));
     }
 
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
-    }
-
-    <T> List<T> query(String sql, Row<T> each, String... parameters) throws SQLException {
+    <T> List<T> query(String sql, Queries.RowReader<T> each, String... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setString(i + 1, parameters[i]);
