@@ -103,6 +103,15 @@ public final class GroupClient implements AutoCloseable {
         return ask(LedgerProtocol.QUERY, request, false, answered -> type.cast(AnswerCodec.decode(answered.answer())));
     }
 
+    /** Records in the audit log what an operator did outside the ledger. Returns why that failed; empty if it did not. */
+    public String note(Operator operator, OperatorCommand note) throws InterruptedException {
+        try {
+            return refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
+        } catch (AskFailedException lost) {
+            return String.valueOf(lost.getMessage());
+        }
+    }
+
     /**
      * Returns why the group refuses a command; empty if it was carried out, or would be with {@code dryRun}.
      *

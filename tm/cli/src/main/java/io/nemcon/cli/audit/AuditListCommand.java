@@ -4,7 +4,6 @@ import io.nemcon.admin.AuditPage;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.LedgerRefusals;
 import io.nemcon.cli.node.Moment;
 import io.nemcon.cli.operator.Details;
@@ -25,14 +24,12 @@ import picocli.CommandLine.Option;
 /** {@code nemcon audit list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists what operators did, the newest first: decisions, closed incidents, released locks, removed"
                     + " databases,"
                     + " changes of members and leaders, backups.",
             "The group keeps the newest 10000 entries for a year."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:the nodes do not support the audit log yet",
@@ -78,7 +75,7 @@ final class AuditListCommand extends LedgerTask {
         AuditPage audit = AuditPage.ask(client, who, what, sinceMs, paging.afterNumber(), paging.limit());
         List<AuditRow> rows = audit.page().rows();
         if (isJson()) {
-            out.println(JsonText.of(audit.json()));
+            printJson(audit.json());
         } else if (isLong) {
             rows.forEach(row -> print(row, out));
         } else {

@@ -20,25 +20,19 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code nemcon backup save}: saves the state of the running group to a file. */
 @Command(
         name = "save",
-        mixinStandardHelpOptions = true,
         description = {
             "Saves the state of the running group to a file, without interrupting it.",
             "The backup contains everything that was acknowledged before the command began. It is verified before the"
                     + " file gets its final name."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:saved",
             "1:the file exists or can't be written, or the nodes can't send a backup; nothing was saved",
@@ -63,18 +57,14 @@ final class BackupSaveCommand extends GroupTask {
     @Mixin
     private AnyPerson person = new AnyPerson();
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Override
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         Operator operator = person.operator(); // refused before anything is saved, if it can't be used
         Path target = target();
-        CommandSpec command = Objects.requireNonNull(spec);
-        String[] version = command.root().version();
+        String[] version = spec().root().version();
         String release = version.length == 0 ? "nemcon" : version[0];
-        ProgressLine line = new ProgressLine(command.commandLine().getErr());
+        ProgressLine line = new ProgressLine(spec().commandLine().getErr());
         BackupContents saved;
         try {
             saved = new BackupTransfer(client, release, line).save(target, force);
@@ -123,12 +113,7 @@ final class BackupSaveCommand extends GroupTask {
     private void note(GroupClient client, Operator operator, BackupContents saved) throws InterruptedException {
         String path = saved.file().toAbsolutePath().normalize().toString();
         OperatorCommand note = OperatorCommand.Note.of("backup save", path, true, saved.origin());
-        String why;
-        try {
-            why = client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
-        } catch (AskFailedException lost) {
-            why = String.valueOf(lost.getMessage());
-        }
+        String why = client.note(operator, note);
         if (!why.isEmpty()) {
             say("the backup is saved, but was not recorded in the audit log: " + why);
         }

@@ -1,27 +1,20 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.cli.context.UserSettings;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.context.FormattedTask;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code nemcon config check}. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
         description = {
             "Checks whether a node or an agent would start with a configuration, and could be reached.",
             "",
@@ -30,7 +23,6 @@ import picocli.CommandLine.Spec;
                     + " other users can read, and host names that don't resolve. Run it on the target machine, as the"
                     + " user that will run the process. It changes nothing and opens no connection."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:it would start", "2:wrong usage", "5:something needs a fix; the output says what and how"},
         footer = {
             "",
@@ -38,43 +30,20 @@ import picocli.CommandLine.Spec;
             "  nemcon config check /etc/nemcon/node.properties",
             "  runuser -u nemcon -- nemcon config check /etc/nemcon/node.properties"
         })
-final class ConfigCheckCommand implements Callable<Integer> {
+final class ConfigCheckCommand extends FormattedTask {
 
     @Mixin
     private ConfigOptions options = new ConfigOptions();
 
-    @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")
-    private CommandAnswer.@Nullable Output output;
-
-    @Spec
-    private @Nullable CommandSpec spec;
+    public record Report(ConfigOptions.Kind of, boolean fit, List<ConfigFindings.Finding> findings) {}
 
     @Override
-    public Integer call() throws IOException {
-        CommandSpec command = Objects.requireNonNull(spec);
-        boolean json;
-        try {
-            json = UserSettings.isJson(output, command);
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
-        }
+    protected int run(PrintWriter out) throws IOException {
         ConfigFindings findings = new ConfigFindings();
         check(findings);
         long faults = findings.count(ConfigFindings.Weight.fault);
-        PrintWriter out = command.commandLine().getOut();
-        if (json) {
-            out.println(CommandAnswer.json(to -> {
-                to.writeStringField("of", options.kind().name());
-                to.writeBooleanField("fit", faults == 0);
-                to.writeArrayFieldStart("findings");
-                for (ConfigFindings.Finding one : findings.all()) {
-                    to.writeStartObject();
-                    to.writeStringField("weight", one.weight().name());
-                    to.writeStringField("words", one.words());
-                    to.writeEndObject();
-                }
-                to.writeEndArray();
-            }));
+        if (isJson()) {
+            printJson(new Report(options.kind(), faults == 0, findings.all()));
         } else {
             findings.all().forEach(one -> out.printf("%-8s %s%n", one.weight(), one.words()));
             out.println(
@@ -82,7 +51,6 @@ final class ConfigCheckCommand implements Callable<Integer> {
                             ? "The " + options.kind() + " would start."
                             : Plurals.count(faults, "fault needs", "faults need") + " a fix.");
         }
-        out.flush();
         return faults == 0 ? CommandAnswer.DONE : CommandAnswer.UNWELL;
     }
 

@@ -18,7 +18,7 @@ final class ConfigFindings {
     }
 
     /** @param words a sentence that says what to do */
-    record Finding(Weight weight, String words) {}
+    public record Finding(Weight weight, String words) {}
 
     private final List<Finding> all = new ArrayList<>();
 

@@ -1,6 +1,7 @@
 package io.nemcon.cli.config;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
+import io.nemcon.cli.task.CommandTask;
 import io.nemcon.daemon.agent.AgentConfig;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.config.ConfigException;
@@ -9,28 +10,21 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code nemcon config show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows what is set, and where: in the file, a variable or --set. Secrets are masked.",
             "A node or an agent logs the same when it starts."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage, or the configuration has mistakes"},
         footer = {"", "Example:", "  nemcon config show --effective /etc/nemcon/node.properties"})
-final class ConfigShowCommand implements Callable<Integer> {
+final class ConfigShowCommand extends CommandTask {
 
     private static final int USAGE = 2;
     private static final String DEFAULTS = "";
@@ -41,17 +35,13 @@ final class ConfigShowCommand implements Callable<Integer> {
     @Option(names = "--effective", description = "Also show the defaults that are in effect.")
     private boolean effective;
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Override
-    public Integer call() {
-        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+    protected int run(PrintWriter out) {
         String described;
         try {
             described = describe();
         } catch (ConfigException bad) {
-            String.valueOf(bad.getMessage()).lines().forEach(fault -> CommandAnswer.say(spec, fault));
+            String.valueOf(bad.getMessage()).lines().forEach(this::say);
             return USAGE;
         }
         Map<String, List<String>> bySource = bySource(described);
@@ -60,20 +50,15 @@ final class ConfigShowCommand implements Callable<Integer> {
         if (effective && defaults != null) {
             print(out, "Defaults", defaults);
         }
-        out.flush();
         return CommandAnswer.DONE;
     }
 
     private String describe() throws ConfigException {
         return options.kind() == ConfigOptions.Kind.agent
-                ? AgentConfig.read(options.file(), System.getenv(), options.settings(), doubt -> say(doubt))
+                ? AgentConfig.read(options.file(), System.getenv(), options.settings(), this::say)
                         .described()
-                : NodeConfig.read(options.file(), System.getenv(), options.settings(), doubt -> say(doubt))
+                : NodeConfig.read(options.file(), System.getenv(), options.settings(), this::say)
                         .described();
-    }
-
-    private void say(String doubt) {
-        CommandAnswer.say(spec, doubt);
     }
 
     /** Returns the lines that set something, by the place where that is set. */

@@ -1,6 +1,7 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.cli.task.CommandAnswer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -11,9 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code nemcon context list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists the contexts. The star marks the one that commands use.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage, or the contexts file can't be read"})
 final class ContextListCommand extends ContextTask {
 
@@ -24,8 +23,8 @@ final class ContextListCommand extends ContextTask {
     int run(UserSettings user, PrintWriter out) throws IOException {
         Contexts contexts = user.file().read();
         String current = user.current();
-        if (UserSettings.isJson(output, command())) {
-            out.println(CommandAnswer.json(json -> {
+        if (UserSettings.isJson(output, spec())) {
+            out.println(JsonText.object(json -> {
                 json.writeStringField("current", current.isEmpty() ? null : current);
                 json.writeArrayFieldStart("contexts");
                 for (Map.Entry<String, Map<GroupKey, String>> one :

@@ -1,6 +1,6 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -9,9 +9,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon context remove}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         description = "Removes a context. The certificate and secret files that it refers to are not deleted.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the contexts file can't be written", "2:wrong usage, or there is no such context"})
 final class ContextRemoveCommand extends ContextTask {
 

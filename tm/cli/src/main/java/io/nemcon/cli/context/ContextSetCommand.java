@@ -1,7 +1,7 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.SecretFiles;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.TextFile;
 import java.io.IOException;
@@ -19,12 +19,10 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon context set}. */
 @Command(
         name = "set",
-        mixinStandardHelpOptions = true,
         description = {
             "Creates a context, or changes its settings. The first context becomes the current one.",
             "An empty value removes a setting, as in --timeout \"\"."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:the contexts file can't be written",

@@ -1,6 +1,7 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.admin.group.JsonText;
+import io.nemcon.cli.task.CommandAnswer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon context show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows the settings that commands use by default, and where each one comes from.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage, or there is no such context"})
 final class ContextShowCommand extends ContextTask {
 
@@ -29,9 +28,9 @@ final class ContextShowCommand extends ContextTask {
     @Override
     int run(UserSettings user, PrintWriter out) throws IOException {
         String context = name == null ? user.current() : name;
-        boolean json = UserSettings.isJson(output, command());
+        boolean json = UserSettings.isJson(output, spec());
         if (json) {
-            out.println(CommandAnswer.json(to -> {
+            out.println(JsonText.object(to -> {
                 to.writeStringField("context", context.isEmpty() ? null : context);
                 for (GroupKey key : GroupKey.values()) {
                     UserValue value = user.find(key, name);

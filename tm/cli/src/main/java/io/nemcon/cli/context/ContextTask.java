@@ -1,20 +1,12 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
+import io.nemcon.cli.task.CommandTask;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Base of the commands that read or change the file of contexts. */
-abstract class ContextTask implements Callable<Integer> {
-
-    @Spec
-    private @Nullable CommandSpec command;
+abstract class ContextTask extends CommandTask {
 
     /**
      * Runs the command. Returns the exit code.
@@ -24,27 +16,13 @@ abstract class ContextTask implements Callable<Integer> {
     abstract int run(UserSettings user, PrintWriter out) throws IOException;
 
     @Override
-    public final Integer call() {
-        PrintWriter out = command().commandLine().getOut();
+    protected final int run(PrintWriter out) {
         try {
-            return run(UserSettings.heededBy(command()), out);
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(command().commandLine(), String.valueOf(bad.getMessage()));
+            return run(UserSettings.heededBy(spec()), out);
         } catch (IOException failed) {
             say("nothing was changed: " + failed);
             return CommandAnswer.FAILED;
-        } finally {
-            out.flush();
         }
-    }
-
-    final CommandSpec command() {
-        return Objects.requireNonNull(command);
-    }
-
-    /** Prints a message to standard error, apart from the output that programs read. */
-    final void say(String message) {
-        CommandAnswer.say(command, message);
     }
 
     /** Refuses a context that does not exist. */

@@ -1,6 +1,6 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -9,9 +9,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon context use}. */
 @Command(
         name = "use",
-        mixinStandardHelpOptions = true,
         description = "Makes a context the one that commands use from now on.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the contexts file can't be written", "2:wrong usage, or there is no such context"})
 final class ContextUseCommand extends ContextTask {
 

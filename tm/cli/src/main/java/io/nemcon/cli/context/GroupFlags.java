@@ -1,6 +1,6 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.wire.WireEndpoint;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.context;
 
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.SecretFiles;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import io.nemcon.wire.config.TextFile;

@@ -1,7 +1,7 @@
 package io.nemcon.cli.database;
 
 import io.nemcon.cli.context.UserSettings;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.inventory.Inventory;
 import io.nemcon.xa.inventory.Obstacle;
@@ -17,14 +17,14 @@ import picocli.CommandLine.Option;
 /** {@code nemcon database list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists the objects that Nemcon has created in a database, and the work that is unfinished there.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the database refused a query", "2:wrong usage", "3:the database does not answer"})
 final class DatabaseListCommand extends DatabaseTask {
 
     @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")
     private CommandAnswer.@Nullable Output output;
+
+    public record Listing(List<ObjectJson> objects, List<Obstacle> unfinished, List<Obstacle> warnings) {}
 
     @Override
     int run(AdapterSettings settings, PrintWriter out) throws SQLException, IOException, InterruptedException {
@@ -37,11 +37,7 @@ final class DatabaseListCommand extends DatabaseTask {
             warnings.forEach(warning -> say("the result may be incomplete: " + warning.message()));
             List<Obstacle> unfinished = inventory.unfinishedWork();
             if (inJson) {
-                out.println(CommandAnswer.json(json -> {
-                    writeObjects(json, inventory);
-                    writeObstacles(json, "unfinished", unfinished);
-                    writeObstacles(json, "warnings", warnings);
-                }));
+                printJson(new Listing(objectsOf(inventory), unfinished, warnings));
             } else {
                 unfinished.forEach(work -> say("unfinished: " + work.cause()));
                 say(Plurals.count(inventory.objects().size(), "object")

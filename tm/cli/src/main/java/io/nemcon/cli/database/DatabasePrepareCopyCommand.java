@@ -4,7 +4,6 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.GroupOptions;
 import io.nemcon.cli.operator.Text;
 import io.nemcon.xa.inventory.CopyPreparation;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Option;
 /** {@code nemcon database prepare-copy}. */
 @Command(
         name = "prepare-copy",
-        mixinStandardHelpOptions = true,
         description = {
             "Prepares a copy of a database for staging or tests. Never run it on the original.",
             "Deletes the original's waiting outbox messages, decisions, commit markers and identity. Refused if"
@@ -32,7 +30,6 @@ import picocli.CommandLine.Option;
                     + " another database. The original's group has to report an agent that is connected to the"
                     + " original, so name the original with --resource."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:prepared; with --dry-run: would be prepared",
             "1:refused or failed, see the output; do not use the copy",
@@ -78,6 +75,8 @@ final class DatabasePrepareCopyCommand extends DatabaseTask {
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
     private boolean dryRun;
 
+    public record Report(boolean dryRun, List<String> steps, List<Obstacle> refusals) {}
+
     @Override
     int run(AdapterSettings settings, PrintWriter out)
             throws SQLException, ResourceUnreachableException, AskFailedException, IOException, InterruptedException {
@@ -102,7 +101,7 @@ final class DatabasePrepareCopyCommand extends DatabaseTask {
                 copy.run();
             }
             if (inJson) {
-                out.println(json(steps, refusals));
+                printJson(new Report(dryRun, steps, refusals));
             } else {
                 steps.forEach(step -> out.println(Text.clean(step)));
             }
@@ -121,18 +120,6 @@ final class DatabasePrepareCopyCommand extends DatabaseTask {
             found = new OriginalCheck(client, settings.name()).obstacles();
         }
         return found.isEmpty() ? copy.obstacles() : found;
-    }
-
-    private String json(List<String> steps, List<Obstacle> refusals) throws IOException {
-        return CommandAnswer.json(json -> {
-            json.writeBooleanField("dryRun", dryRun);
-            json.writeArrayFieldStart("steps");
-            for (String step : steps) {
-                json.writeString(step);
-            }
-            json.writeEndArray();
-            writeObstacles(json, "refusals", refusals);
-        });
     }
 
     /** Returns the URL without its scheme, login and options. */

@@ -1,14 +1,13 @@
 package io.nemcon.cli.database;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.agent.JdbcPasswords;
 import io.nemcon.agent.ResourceUnreachableException;
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.cli.operator.Table;
 import io.nemcon.cli.operator.Text;
-import io.nemcon.xa.inventory.DatabaseObject;
+import io.nemcon.cli.task.CommandAnswer;
+import io.nemcon.cli.task.CommandTask;
 import io.nemcon.xa.inventory.Inventory;
 import io.nemcon.xa.inventory.Obstacle;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -19,24 +18,15 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Base of the commands of {@code nemcon database}: the login, the exit codes of errors, and the output. */
-abstract class DatabaseTask implements Callable<Integer> {
+abstract class DatabaseTask extends CommandTask {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Mixin
     DatabaseLogin login = new DatabaseLogin();
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     /** Whether the database may have been changed. */
     private boolean changing;
@@ -50,8 +40,7 @@ abstract class DatabaseTask implements Callable<Integer> {
             throws SQLException, ResourceUnreachableException, AskFailedException, IOException, InterruptedException;
 
     @Override
-    public final Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec().commandLine().getOut();
+    protected final int run(PrintWriter out) throws IOException, InterruptedException {
         try {
             return run(login.settings(Mode.TWO_PHASE, TIMEOUT), out);
         } catch (SQLException failed) {
@@ -61,10 +50,6 @@ abstract class DatabaseTask implements Callable<Integer> {
         } catch (AskFailedException failed) {
             say(String.valueOf(failed.getMessage()));
             return failed.exitCode();
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(spec().commandLine(), String.valueOf(bad.getMessage()));
-        } finally {
-            out.flush();
         }
     }
 
@@ -82,14 +67,10 @@ abstract class DatabaseTask implements Callable<Integer> {
         changing = true;
     }
 
-    final CommandSpec spec() {
-        return Objects.requireNonNull(spec);
-    }
-
-    /** Prints a message to standard error, apart from the output that programs read. */
-    final void say(String message) {
-        spec().commandLine().getOut().flush();
-        CommandAnswer.say(spec, Text.clean(message));
+    @Override
+    protected final void say(String message) {
+        out().flush();
+        super.say(Text.clean(message));
     }
 
     /** Prints the reasons for a refusal, and returns the command's exit code. */
@@ -107,26 +88,11 @@ abstract class DatabaseTask implements Callable<Integer> {
         }
     }
 
-    static void writeObjects(JsonGenerator json, Inventory inventory) throws IOException {
-        json.writeArrayFieldStart("objects");
-        for (DatabaseObject object : inventory.objects()) {
-            json.writeStartObject();
-            json.writeStringField("feature", object.feature().label());
-            json.writeStringField("kind", object.kind());
-            json.writeStringField("name", object.name());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
+    public record ObjectJson(String feature, String kind, String name) {}
 
-    static void writeObstacles(JsonGenerator json, String field, List<Obstacle> obstacles) throws IOException {
-        json.writeArrayFieldStart(field);
-        for (Obstacle obstacle : obstacles) {
-            json.writeStartObject();
-            json.writeStringField("cause", obstacle.cause());
-            json.writeStringField("remedy", obstacle.remedy());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    static List<ObjectJson> objectsOf(Inventory inventory) {
+        return inventory.objects().stream()
+                .map(object -> new ObjectJson(object.feature().label(), object.kind(), object.name()))
+                .toList();
     }
 }

@@ -2,7 +2,6 @@ package io.nemcon.cli.database;
 
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.GroupOptions;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.inventory.Inventory;
@@ -22,14 +21,12 @@ import picocli.CommandLine.Option;
 /** {@code nemcon database uninstall}. */
 @Command(
         name = "uninstall",
-        mixinStandardHelpOptions = true,
         description = {
             "Removes everything that Nemcon has created in a database. Your own tables and rows stay.",
             "Refused while a branch is prepared or undecided, a message is undelivered, another database may need a"
                     + " decision, or something else is connected. The group is asked too, so name the database with"
                     + " --resource, and run 'nemcon resource remove' afterwards."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:removed, or there was nothing; with --dry-run: would be removed",
             "1:refused or failed, see the output",
@@ -62,6 +59,8 @@ final class DatabaseUninstallCommand extends DatabaseTask {
     @Option(names = "--dry-run", description = "Change nothing; only show what would happen.")
     private boolean dryRun;
 
+    public record Report(boolean dryRun, List<ObjectJson> objects, List<Obstacle> refusals) {}
+
     @Override
     int run(AdapterSettings settings, PrintWriter out)
             throws SQLException, AskFailedException, IOException, InterruptedException {
@@ -80,11 +79,7 @@ final class DatabaseUninstallCommand extends DatabaseTask {
                 uninstaller.run();
             }
             if (inJson) {
-                out.println(CommandAnswer.json(json -> {
-                    json.writeBooleanField("dryRun", dryRun);
-                    writeObjects(json, inventory);
-                    writeObstacles(json, "refusals", refusals);
-                }));
+                printJson(new Report(dryRun, objectsOf(inventory), refusals));
             } else if (refusals.isEmpty()) {
                 printObjects(inventory, out);
             }

@@ -1,18 +1,16 @@
 package io.nemcon.cli.doctor;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.nemcon.admin.group.JsonSchemas;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.core.text.Durations;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.diagnosis.Finding;
 import io.nemcon.xa.diagnosis.Finding.Verdict;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Formats a diagnosis, as a table for people or as JSON for programs. */
 final class DiagnosisReport {
@@ -87,34 +85,40 @@ final class DiagnosisReport {
         return text.toString();
     }
 
-    static String json(Diagnosis diagnosis) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            json.writeStringField("resource", diagnosis.resource());
-            json.writeStringField("server", diagnosis.facts().server());
-            json.writeStringField("driver", diagnosis.facts().driver());
-            json.writeBooleanField("answered", diagnosis.facts().answered());
-            json.writeBooleanField("fit", diagnosis.fit());
-            json.writeNumberField("skipped", skippedChecks(diagnosis).size());
-            json.writeStringField("mode", diagnosis.mode().label());
-            json.writeNumberField("tookMs", diagnosis.took().toMillis());
-            json.writeArrayFieldStart("findings");
-            for (Finding one : diagnosis.findings()) {
-                json.writeStartObject();
-                json.writeStringField("check", one.check());
-                json.writeStringField("verdict", one.verdict().toString().toLowerCase(Locale.ROOT));
-                json.writeStringField("words", one.words());
-                json.writeStringField("mend", one.mend());
-                RiskKind risk = one.risk();
-                if (risk != null) {
-                    json.writeStringField("risk", risk.id());
-                }
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        return text.toString();
+    public record Json(
+            String resource,
+            String server,
+            String driver,
+            boolean answered,
+            boolean fit,
+            int skipped,
+            String mode,
+            long tookMs,
+            List<FindingJson> findings) {}
+
+    public record FindingJson(
+            String check,
+            String verdict,
+            String words,
+            String mend,
+            @JsonSchemas.Optional @Nullable String risk) {}
+
+    static Json json(Diagnosis diagnosis) {
+        return new Json(
+                diagnosis.resource(),
+                diagnosis.facts().server(),
+                diagnosis.facts().driver(),
+                diagnosis.facts().answered(),
+                diagnosis.fit(),
+                skippedChecks(diagnosis).size(),
+                diagnosis.mode().label(),
+                diagnosis.took().toMillis(),
+                diagnosis.findings().stream().map(DiagnosisReport::json).toList());
+    }
+
+    private static FindingJson json(Finding one) {
+        RiskKind risk = one.risk();
+        String verdict = one.verdict().toString().toLowerCase(Locale.ROOT);
+        return new FindingJson(one.check(), verdict, one.words(), one.mend(), risk == null ? null : risk.id());
     }
 }

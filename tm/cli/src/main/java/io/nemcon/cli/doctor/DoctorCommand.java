@@ -1,9 +1,9 @@
 package io.nemcon.cli.doctor;
 
 import io.nemcon.agent.internal.DriverObjects;
-import io.nemcon.cli.context.UserSettings;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.context.FormattedTask;
 import io.nemcon.cli.login.DatabaseLogin;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.xa.diagnosis.Diagnosis;
 import io.nemcon.xa.doctor.Doctor;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -12,16 +12,11 @@ import jakarta.jms.XAConnectionFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code nemcon doctor}: checks whether a database or message broker can take part in transactions, and says how to fix
@@ -29,7 +24,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
         description = {
             "Checks whether a database or message broker can take part in transactions, and says how to fix what"
                     + " prevents it.",
@@ -38,7 +32,6 @@ import picocli.CommandLine.Spec;
                     + " failed and a read-only branch.",
             "Takes up to 5 s. Changes no data and leaves nothing prepared."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the database can take part",
             "2:wrong usage",
@@ -55,11 +48,7 @@ import picocli.CommandLine.Spec;
             "  nemcon doctor --class org.apache.activemq.artemis.jms.client.ActiveMQXAConnectionFactory"
                     + " --url tcp://broker:61616"
         })
-public final class DoctorCommand implements Callable<Integer> {
-
-    private static final int FIT = 0;
-    private static final int NO_ANSWER = 3;
-    private static final int UNFIT = 5;
+public final class DoctorCommand extends FormattedTask {
 
     @Mixin
     private DatabaseLogin login = new DatabaseLogin();
@@ -79,34 +68,18 @@ public final class DoctorCommand implements Callable<Integer> {
                     "How the database takes part: two-phase, or undo with an undo log (default ${DEFAULT-VALUE}).")
     private String mode = "two-phase";
 
-    @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")
-    private CommandAnswer.@Nullable Output output;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException {
-        CommandSpec command = Objects.requireNonNull(spec);
-        Diagnosis diagnosis;
-        boolean inJson;
-        try {
-            inJson = UserSettings.isJson(output, command);
-            diagnosis = examine();
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
-        }
-        PrintWriter out = command.commandLine().getOut();
-        if (inJson) {
-            out.println(DiagnosisReport.json(diagnosis));
+    protected int run(PrintWriter out) throws IOException {
+        Diagnosis diagnosis = examine();
+        if (isJson()) {
+            printJson(DiagnosisReport.json(diagnosis));
         } else {
             DiagnosisReport.table(diagnosis, out);
         }
-        out.flush();
         if (!diagnosis.facts().answered()) {
-            return NO_ANSWER;
+            return CommandAnswer.NO_ANSWER;
         }
-        return diagnosis.fit() ? FIT : UNFIT;
+        return diagnosis.fit() ? CommandAnswer.DONE : CommandAnswer.UNWELL;
     }
 
     private Diagnosis examine() {

@@ -1,10 +1,8 @@
 package io.nemcon.cli.importing;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Operator;
 import io.nemcon.cli.operator.AnyPerson;
 import io.nemcon.cli.operator.GroupTask;
@@ -27,14 +25,12 @@ import picocli.CommandLine.Option;
 /** {@code nemcon import zookeeper}: copies the persistent nodes of a ZooKeeper ensemble into the group's tree. */
 @Command(
         name = "zookeeper",
-        mixinStandardHelpOptions = true,
         description = {
             "Copies the persistent nodes of a ZooKeeper ensemble, with their ACLs, versions, zxids and sequence counters.",
             "It warns of session timeouts and ephemeral nodes that do not fit the limits of the group.",
             "It changes nothing in ZooKeeper, and never overwrites a node in the group, so you can run it again. Stop"
                     + " the applications first. Containers and TTL nodes become persistent nodes."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every persistent node is in the group, or would be",
             "1:some nodes are not, and the output lists them; or ZooKeeper could not be read",
@@ -62,6 +58,14 @@ final class ImportZooKeeperCommand extends GroupTask {
 
     @Mixin
     private AnyPerson person = new AnyPerson();
+
+    public record Report(
+            boolean dryRun,
+            long copied,
+            long ephemeral,
+            long notCopied,
+            List<String> warnings,
+            List<TreeCopy.Problem> problems) {}
 
     @Override
     protected int run(GroupClient client, PrintWriter out)
@@ -94,7 +98,8 @@ final class ImportZooKeeperCommand extends GroupTask {
                                 + Plurals.count(copy.problemCount(), "was", "were") + " not copied, ")
                 + Plurals.count(copy.ephemeral(), "ephemeral node is", "ephemeral nodes are") + " left out";
         if (isJson()) {
-            out.println(JsonText.object(json -> write(json, copy, limits)));
+            printJson(new Report(
+                    dryRun, copy.copied(), copy.ephemeral(), copy.problemCount(), limits.warnings(), copy.problems()));
         } else {
             copy.problems().forEach(problem -> out.println(Text.clean(problem.path() + ": " + problem.why())));
             limits.warnings().forEach(warning -> out.println(Text.clean("warning: " + warning)));
@@ -114,20 +119,6 @@ final class ImportZooKeeperCommand extends GroupTask {
         }
     }
 
-    private void write(JsonGenerator json, TreeCopy copy, LimitComparison limits) throws IOException {
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeNumberField("copied", copy.copied());
-        json.writeNumberField("ephemeral", copy.ephemeral());
-        json.writeNumberField("notCopied", copy.problemCount());
-        JsonText.list(json, "warnings", limits.warnings(), JsonGenerator::writeString);
-        JsonText.list(json, "problems", copy.problems(), (to, problem) -> {
-            to.writeStartObject();
-            to.writeStringField("path", problem.path());
-            to.writeStringField("why", problem.why());
-            to.writeEndObject();
-        });
-    }
-
     private void noteStop(GroupClient client, Operator operator, TreeCopy copy) throws InterruptedException {
         if (!dryRun && copy.copied() > 0) {
             note(client, operator, false, "stopped after " + Plurals.count(copy.copied(), "node"));
@@ -137,12 +128,7 @@ final class ImportZooKeeperCommand extends GroupTask {
     private void note(GroupClient client, Operator operator, boolean complete, String summary)
             throws InterruptedException {
         OperatorCommand note = OperatorCommand.Note.of("import zookeeper", from, complete, summary);
-        String why;
-        try {
-            why = client.refusalOf(operator.asks(note), false, "the audit log entry", "nemcon audit list");
-        } catch (AskFailedException lost) {
-            why = String.valueOf(lost.getMessage());
-        }
+        String why = client.note(operator, note);
         if (!why.isEmpty()) {
             say("the import was not recorded in the audit log: " + why);
         }

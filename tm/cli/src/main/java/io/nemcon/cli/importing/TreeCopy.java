@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Sends the nodes of a ZooKeeper server to the group's leader in batches, and counts what became of them. */
 final class TreeCopy {
 
-    record Problem(String path, String why) {}
+    public record Problem(String path, String why) {}
 
     /** Problems that are listed. Further ones are only counted. */
     private static final int PROBLEMS_MAX = 1_000;

@@ -1,6 +1,7 @@
 package io.nemcon.cli.login;
 
 import io.nemcon.agent.ResourceAddress;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.wire.config.TextFile;
 import io.nemcon.xa.spi.AdapterSettings;

@@ -1,8 +1,8 @@
 /**
- * Options and output that all commands about one database share.
+ * Options that all commands about one database share.
  *
- * <p>May import: {@code core}, {@code agent}, {@code wire.config}, {@code xa.spi}, picocli. Start reading at {@link
- * io.nemcon.cli.login.DatabaseLogin}.
+ * <p>May import: {@code core}, {@code agent}, {@code wire.config}, {@code xa.spi}, {@code cli.task}, picocli. Start
+ * reading at {@link io.nemcon.cli.login.DatabaseLogin}.
  */
 @NullMarked
 package io.nemcon.cli.login;

@@ -16,6 +16,7 @@ import io.nemcon.admin.group.NodeJson;
 import io.nemcon.cli.context.GroupFlags;
 import io.nemcon.cli.operator.ProblemText;
 import io.nemcon.cli.operator.Text;
+import io.nemcon.cli.task.CommandTask;
 import io.nemcon.node.GroupException;
 import io.nemcon.node.NodeStatus;
 import io.nemcon.node.health.Rule;
@@ -26,19 +27,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code nemcon status}: shows the status of the given nodes. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows the status of each given node, and then the problems of the whole group, the worst first."
                     + " Last come the risks that the connected applications report. They do not change the exit code.",
@@ -48,7 +44,6 @@ import picocli.CommandLine.Spec;
                     + " finished in every database, and COMMITTED counts those whose outcome is still stored. LEDGER"
                     + " is the ledger version in force, which all nodes support."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the group has a leader",
             "2:wrong usage",
@@ -56,7 +51,7 @@ import picocli.CommandLine.Spec;
             "5:with --check: the group has a problem"
         },
         footer = {"", "Example:", "  nemcon status --nodes tm1:7650,tm2:7650,tm3:7650"})
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends CommandTask {
 
     private static final int ADDRESS_WIDTH_MIN = 22;
 
@@ -68,12 +63,8 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--check", description = "For monitoring: exit with 5 if the group has a problem.")
     private boolean check;
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Override
-    public Integer call() throws InterruptedException, IOException {
-        CommandSpec command = Objects.requireNonNull(spec);
+    protected int run(PrintWriter out) throws InterruptedException, IOException {
         GroupNodes nodes;
         List<Row> rows;
         HealthReport health;
@@ -92,10 +83,9 @@ public final class StatusCommand implements Callable<Integer> {
             } catch (AskFailedException failed) {
                 unread = String.valueOf(failed.getMessage());
             }
-        } catch (IllegalArgumentException | WireException | GroupException bad) {
-            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
+        } catch (WireException | GroupException bad) {
+            throw new IllegalArgumentException(bad.getMessage(), bad);
         }
-        PrintWriter out = command.commandLine().getOut();
         if (inJson) {
             out.println(json(rows, health, applications));
         } else {
@@ -105,12 +95,10 @@ public final class StatusCommand implements Callable<Integer> {
         }
         out.flush();
         if (!nodes.hasLeader()) {
-            PrintWriter err = command.commandLine().getErr();
-            err.println(command.qualifiedName()
-                    + (anyAnswers(nodes)
-                            ? ": no leader answered"
-                            : ": no node answered; check --nodes, your credential, and that the nodes are running"));
-            err.flush();
+            say(
+                    anyAnswers(nodes)
+                            ? "no leader answered"
+                            : "no node answered; check --nodes, your credential, and that the nodes are running");
             return ExitCodes.NO_LEADER;
         }
         return check && !health.isHealthy() ? ExitCodes.UNHEALTHY : ExitCodes.DONE;

@@ -1,7 +1,8 @@
 /**
  * Shows the status of nodes.
  *
- * <p>May import: {@code node}, {@code wire}, {@code admin.group}, {@code cli.operator}. Start reading at {@link io.nemcon.cli.node.StatusCommand}.
+ * <p>May import: {@code node}, {@code wire}, {@code admin.group}, {@code cli.task}, {@code cli.operator}. Start reading
+ * at {@link io.nemcon.cli.node.StatusCommand}.
  */
 @NullMarked
 package io.nemcon.cli.node;

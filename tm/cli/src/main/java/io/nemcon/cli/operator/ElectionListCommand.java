@@ -17,9 +17,7 @@ import picocli.CommandLine.Mixin;
 /** {@code nemcon election list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists elections by name, with leader, term and number of other candidates.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
 final class ElectionListCommand extends GroupTask {
 

@@ -4,7 +4,6 @@ import io.nemcon.admin.FoundAction;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -12,13 +11,11 @@ import picocli.CommandLine.Command;
 /** {@code nemcon group found}. */
 @Command(
         name = "found",
-        mixinStandardHelpOptions = true,
         description = {
             "Founds a new group whose nodes have group.founding=manual.",
             "Run it once, after the first start of all voters. It is refused if a voter does not answer, or if a node"
                     + " has the log of an existing group."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:founded, or the group existed already",
             "1:refused",
@@ -32,11 +29,7 @@ final class GroupFoundCommand extends GroupTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         FoundAction founding = FoundAction.run(client);
-        if (isJson()) {
-            out.println(JsonText.of(founding.json()));
-        } else {
-            MemberTable.print(founding.members(), out);
-        }
+        print(founding::json, () -> MemberTable.print(founding.members(), out));
         say(founding.changed() ? "the group is founded" : "the group exists already; nothing was changed");
         return ExitCodes.DONE;
     }

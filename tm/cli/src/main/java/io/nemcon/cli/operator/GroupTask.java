@@ -4,29 +4,21 @@ import io.nemcon.admin.HealthReport;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Page;
+import io.nemcon.cli.task.CommandTask;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Base of the commands that ask the group. Results go to standard output. Errors go to standard error, and the command
  * exits with one of {@link ExitCodes}.
  */
-public abstract class GroupTask implements Callable<Integer> {
+public abstract class GroupTask extends CommandTask {
 
     @Mixin
     private GroupOptions group = new GroupOptions();
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     /**
      * Runs the command. Returns the exit code.
@@ -37,18 +29,12 @@ public abstract class GroupTask implements Callable<Integer> {
             throws AskFailedException, IOException, InterruptedException;
 
     @Override
-    public final Integer call() throws IOException, InterruptedException {
-        CommandSpec command = Objects.requireNonNull(spec);
-        PrintWriter out = command.commandLine().getOut();
+    protected final int run(PrintWriter out) throws IOException, InterruptedException {
         try (GroupClient client = connect(group)) {
             return run(client, out);
         } catch (AskFailedException failed) {
             say(String.valueOf(failed.getMessage()));
             return failed.exitCode();
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
-        } finally {
-            out.flush();
         }
     }
 
@@ -60,29 +46,37 @@ public abstract class GroupTask implements Callable<Integer> {
         return group.isJson();
     }
 
-    /** Prints a message to standard error, apart from the output that programs read. */
+    @Override
     protected final void say(String message) {
-        CommandSpec command = Objects.requireNonNull(spec);
-        PrintWriter err = command.commandLine().getErr();
-        err.println(command.qualifiedName() + ": " + Text.clean(message));
-        err.flush();
+        super.say(Text.clean(message));
+    }
+
+    /** Ends the command with the group's refusal, unless that is empty. */
+    protected static void requireAccepted(String refusal, boolean dryRun) throws AskFailedException {
+        if (!refusal.isEmpty()) {
+            throw new AskFailedException(ExitCodes.FAILED, (dryRun ? "would be refused: " : "refused: ") + refusal);
+        }
+    }
+
+    /** Prints a result in the format that the user has chosen. */
+    protected final void print(Supplier<?> json, Runnable printText) throws IOException {
+        if (isJson()) {
+            printJson(json.get());
+        } else {
+            printText.run();
+        }
     }
 
     /** Prints a page as JSON or as this table, and tells how to get the next one. */
     protected final void print(Page<?> page, Table table, PrintWriter out) throws IOException {
-        if (isJson()) {
-            out.println(JsonText.of(page.json()));
-        } else {
-            table.print(out);
-        }
+        print(page::json, () -> table.print(out));
         sayMore(page);
     }
 
     /** Prints the problems of a check to standard error, and returns the check's exit code. */
     protected final int verdict(HealthReport report) {
-        CommandSpec command = Objects.requireNonNull(spec);
-        command.commandLine().getOut().flush();
-        ProblemText.print(report, command.commandLine().getErr());
+        out().flush();
+        ProblemText.print(report, spec().commandLine().getErr());
         return report.isHealthy() ? ExitCodes.DONE : ExitCodes.UNHEALTHY;
     }
 

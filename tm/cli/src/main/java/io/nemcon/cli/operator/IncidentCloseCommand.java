@@ -4,7 +4,6 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.CloseAction;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,13 +15,11 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon incident close}: closes an incident that a person has settled. */
 @Command(
         name = "close",
-        mixinStandardHelpOptions = true,
         description = {
             "Closes an incident that you have resolved. Its branch counts as finished.",
             "If the cause is still there, an agent opens a new incident within about 10 min.",
             "A restore incident cannot be closed while branches are held: see 'nemcon incident resume'."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:closed; with --dry-run: would be closed",
             "1:refused, or there is no such incident; with --dry-run: would be refused",
@@ -46,12 +43,9 @@ final class IncidentCloseCommand extends LedgerTask {
             throws AskFailedException, IOException, InterruptedException {
         CloseAction close = CloseAction.run(client, person.operator(), incident, dryRun);
         IncidentInfo now = close.incident();
-        if (!close.refusal().isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + close.refusal());
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(close.refusal(), dryRun);
         if (isJson()) {
-            out.println(JsonText.of(close.json()));
+            printJson(close.json());
         } else if (now != null) {
             new Details(out)
                     .line("incident", incident + ": " + now.kind() + " of " + now.resource())

@@ -18,9 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code nemcon incident list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists open incidents, oldest first.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered", "5:with --check: there are open incidents"})
 final class IncidentListCommand extends LedgerTask {
 

@@ -4,7 +4,6 @@ import io.nemcon.admin.RestoreDeclaration;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.protocol.OperatorCommand.RestoreScope;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,14 +16,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon incident restored}: says what was restored, and so what becomes of the held branches. */
 @Command(
         name = "restored",
-        mixinStandardHelpOptions = true,
         description = {
             "Says whether one database or several were restored, and leaves the database suspended.",
             "A restore can bring back prepared branches of committed transactions. Agents hold them, because the"
                     + " other databases may have lost their parts. Use this command to replay a redo log"
                     + " before work goes on, and otherwise 'nemcon incident resume'."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:recorded; with --dry-run: would be recorded",
             "1:refused, or there is no such incident; with --dry-run: would be refused",
@@ -51,12 +48,9 @@ final class IncidentRestoredCommand extends LedgerTask {
             throws AskFailedException, IOException, InterruptedException {
         RestoreDeclaration declaration =
                 RestoreDeclaration.run(client, person.operator(), incident, scope.chosen(), dryRun);
-        if (!declaration.refusal().isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + declaration.refusal());
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(declaration.refusal(), dryRun);
         if (isJson()) {
-            out.println(JsonText.of(declaration.json()));
+            printJson(declaration.json());
         } else {
             new Details(out)
                     .line("incident", String.valueOf(incident))

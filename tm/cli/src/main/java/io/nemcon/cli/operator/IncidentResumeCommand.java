@@ -6,7 +6,6 @@ import io.nemcon.admin.Resumption;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.TxId;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.core.protocol.Answer.IncidentInfo;
@@ -30,14 +29,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon incident resume}: the one step after a loss of commits. */
 @Command(
         name = "resume",
-        mixinStandardHelpOptions = true,
         description = {
             "Lets work go on in a database that has lost commits.",
             "It says from when commits are missing and where their other parts may be, asks what was restored, has the"
                     + " held branches finished, and closes all incidents of the loss. Without a terminal, give the"
                     + " answers as options. It does not bring back the missing data."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:work can go on; with --dry-run: it could",
             "1:refused, or held transactions have no decision yet",
@@ -112,12 +109,9 @@ final class IncidentResumeCommand extends LedgerTask {
             askDecisions(client, terminal, losses, decisions);
         }
         Resumption done = Resumption.run(client, person.operator(), losses, seen, restored, decisions, dryRun);
-        if (!done.refusal().isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + done.refusal());
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(done.refusal(), dryRun);
         if (isJson()) {
-            out.println(JsonText.of(done.json()));
+            printJson(done.json());
         } else {
             String closed = done.closed().stream().map(String::valueOf).collect(Collectors.joining(", "));
             details.line(dryRun ? "would close" : "closed", closed);

@@ -4,7 +4,6 @@ import io.nemcon.admin.IncidentView;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -13,9 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon incident show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows an incident: what was found, what it means, and what to do.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:there is no such incident", "2:wrong usage", "3:no leader answered"})
 final class IncidentShowCommand extends LedgerTask {
 
@@ -26,11 +23,7 @@ final class IncidentShowCommand extends LedgerTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         IncidentView found = IncidentView.ask(client, incident);
-        if (isJson()) {
-            out.println(JsonText.of(found.json()));
-        } else {
-            IncidentText.print(found, new Details(out), System.currentTimeMillis(), target());
-        }
+        print(found::json, () -> IncidentText.print(found, new Details(out), System.currentTimeMillis(), target()));
         return ExitCodes.DONE;
     }
 }

@@ -17,9 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code nemcon lock list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists locks that are held or waited for, by name.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
 final class LockListCommand extends GroupTask {
 

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.LockJson;
 import io.nemcon.admin.group.ReleaseAction;
 import io.nemcon.core.id.LockName;
@@ -18,14 +17,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon lock release}: takes a lock away from its holder. */
 @Command(
         name = "release",
-        mixinStandardHelpOptions = true,
         description = {
             "Forcibly releases a lock, taking it away from its holder.",
             "The next waiter gets it with a higher fencing token, and the old holder can no longer commit under it."
                     + " Refused"
                     + " while committed transactions that rely on the lock are not finished in every database."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:released; with --dry-run: would be released",
             "1:refused, or those holders no longer hold it; with --dry-run: would be refused",
@@ -68,12 +65,9 @@ final class LockReleaseCommand extends GroupTask {
         String refusal = release.refusal();
         LockInfo before = release.before();
         if (isJson()) {
-            out.println(JsonText.of(release.json()));
+            printJson(release.json());
         }
-        if (!refusal.isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + refusal);
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(refusal, dryRun);
         if (!isJson()) {
             Details details = new Details(out).line("lock", name + (dryRun ? " would be" : " is") + " taken away");
             if (before != null) {

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.LockJson;
 import io.nemcon.admin.group.Lookups;
 import io.nemcon.core.id.LockName;
@@ -16,9 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon lock show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows a lock: its holders and waiters, with fencing tokens, ages and leases.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:nobody holds the lock or waits for it", "2:wrong usage", "3:no leader answered"})
 final class LockShowCommand extends GroupTask {
 
@@ -30,7 +27,7 @@ final class LockShowCommand extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         LockInfo found = Lookups.lock(client, new LockName(lock));
         if (isJson()) {
-            out.println(JsonText.of(LockJson.Lock.of(found)));
+            printJson(LockJson.Lock.of(found));
         } else {
             print(found, new Details(out));
         }

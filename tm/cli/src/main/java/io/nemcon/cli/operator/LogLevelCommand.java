@@ -3,12 +3,12 @@ package io.nemcon.cli.operator;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.nemcon.admin.LevelRequest;
 import io.nemcon.admin.LevelRow;
-import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.GroupClient;
+import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.NodeStatusClient;
 import io.nemcon.cli.context.GroupFlags;
-import io.nemcon.cli.login.CommandAnswer;
-import io.nemcon.core.protocol.Command;
+import io.nemcon.cli.task.CommandAnswer;
+import io.nemcon.cli.task.CommandTask;
 import io.nemcon.core.protocol.OperatorCommand;
 import io.nemcon.core.text.Durations;
 import io.nemcon.daemon.loglevel.LogLevelService;
@@ -24,29 +24,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code nemcon log-level}: shows or changes what running nodes log. */
 @CommandLine.Command(
         name = "log-level",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows the log levels of nodes, or changes one for a limited time without a restart.",
             "Each node in --nodes is contacted directly, so no leader is needed. The node's log and the audit log"
                     + " record who made the change. The previous level is restored automatically."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done on every node", "1:a node refused", "2:wrong usage", "3:a node did not answer"},
         footer = {
             "",
@@ -54,7 +48,7 @@ import picocli.CommandLine.Spec;
             "  nemcon log-level debug --for 5min --nodes tm2:7650",
             "  nemcon log-level reset --nodes tm2:7650"
         })
-public class LogLevelCommand implements Callable<Integer> {
+public class LogLevelCommand extends CommandTask {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -94,12 +88,8 @@ public class LogLevelCommand implements Callable<Integer> {
     @Mixin
     private GroupFlags group = new GroupFlags();
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Override
-    public Integer call() throws InterruptedException, IOException {
-        CommandSpec command = Objects.requireNonNull(spec);
+    protected int run(PrintWriter out) throws InterruptedException, IOException {
         Map<WireEndpoint, CompletableFuture<byte[]>> asked = new LinkedHashMap<>();
         Map<WireEndpoint, List<LevelRow>> answers = new LinkedHashMap<>();
         int code = CommandAnswer.DONE;
@@ -118,19 +108,17 @@ public class LogLevelCommand implements Callable<Integer> {
                     code = Math.max(code, tell(one.getKey(), failed));
                 }
             }
-        } catch (IllegalArgumentException | WireException bad) {
-            throw new ParameterException(command.commandLine(), String.valueOf(bad.getMessage()));
+        } catch (WireException bad) {
+            throw new IllegalArgumentException(bad.getMessage(), bad);
         }
         if (change != null && !answers.isEmpty()) {
             note(answers.keySet(), change);
         }
-        PrintWriter out = command.commandLine().getOut();
         if (json) {
-            out.println(CommandAnswer.json(to -> write(to, answers)));
+            out.println(JsonText.object(to -> write(to, answers)));
         } else {
             answers.forEach((node, rows) -> rows.forEach(row -> out.println(message(node, row))));
         }
-        out.flush();
         return code;
     }
 
@@ -153,14 +141,10 @@ public class LogLevelCommand implements Callable<Integer> {
         String outcome = logger + (made == Change.reset ? " has its previous level" : " for " + length);
         String why;
         try (GroupClient client = new GroupClient(group.endpoints(), group.security(), group.timeout(TIMEOUT))) {
-            Command.FromOperator note =
-                    person.operator().asks(OperatorCommand.Note.of("log-level " + made, subject, true, outcome));
-            why = client.refusalOf(note, false, "the audit log entry", "nemcon audit list");
-        } catch (AskFailedException failed) {
-            why = String.valueOf(failed.getMessage());
+            why = client.note(person.operator(), OperatorCommand.Note.of("log-level " + made, subject, true, outcome));
         }
         if (!why.isEmpty()) {
-            CommandAnswer.say(spec, "the level was changed, but this was not recorded in the audit log: " + why);
+            say("the level was changed, but this was not recorded in the audit log: " + why);
         }
     }
 
@@ -173,7 +157,7 @@ public class LogLevelCommand implements Callable<Integer> {
         WireStatus status = cause instanceof WireException wire ? wire.status() : WireStatus.UNAVAILABLE;
         boolean refused = status == WireStatus.REFUSED || status == WireStatus.UNKNOWN_METHOD;
         String why = String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage());
-        CommandAnswer.say(spec, node + ": " + why);
+        say(node + ": " + why);
         return refused ? CommandAnswer.FAILED : CommandAnswer.NO_ANSWER;
     }
 

@@ -6,13 +6,11 @@ import picocli.CommandLine.Command;
 /** {@code nemcon member add}. */
 @Command(
         name = "add",
-        mixinStandardHelpOptions = true,
         description = {
             "Adds a node to the running group, as an observer: it replicates and serves reads, but does not vote.",
             "Start the node first, with an empty data.folder and group.join=true. 'nemcon member promote' makes it a"
                     + " voter."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:added, or it was a member already",
             "1:refused",

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.MemberAction;
 import io.nemcon.server.members.MemberRequest;
 import io.nemcon.wire.WireEndpoint;
@@ -43,7 +42,7 @@ abstract class MemberChange extends GroupTask {
             throws AskFailedException, IOException, InterruptedException {
         MemberAction change = MemberAction.run(client, person.operator(), verb, WireEndpoint.parse(node), dryRun);
         if (isJson()) {
-            out.println(JsonText.of(change.json()));
+            printJson(change.json());
         } else if (change.changed() && !dryRun) {
             MemberTable.print(change.members(), out);
         }

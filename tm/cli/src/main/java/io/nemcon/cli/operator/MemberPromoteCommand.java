@@ -6,9 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code nemcon member promote}. */
 @Command(
         name = "promote",
-        mixinStandardHelpOptions = true,
         description = "Makes an observer a voter, once it has caught up with the log.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:promoted, or it was a voter already",
             "1:refused: it is not a member, does not answer, the group would lose its majority, or its only voter"

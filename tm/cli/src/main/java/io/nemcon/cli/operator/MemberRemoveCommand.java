@@ -7,12 +7,10 @@ import picocli.CommandLine.Command;
 /** {@code nemcon member remove}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         description = {
             "Removes a node from the running group. If it is the leader, another voter takes over first.",
             "Stop the node afterwards. Delete its data.folder before you add it again."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:removed",
             "1:refused: it is not a member, or the group would lose its majority",

@@ -4,7 +4,6 @@ import io.nemcon.admin.ReplaceAction;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,13 +15,11 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon member replace}. */
 @Command(
         name = "replace",
-        mixinStandardHelpOptions = true,
         description = {
             "Makes a voter count again after it has lost its disk.",
             "Start the node first, with an empty data.folder and its usual configuration. The command removes it, adds"
                     + " it as an observer, and promotes it when it has caught up."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:it is a working voter",
             "1:refused: it is an observer, does not answer, does not catch up, or the group would lose its majority",
@@ -49,7 +46,7 @@ final class MemberReplaceCommand extends GroupTask {
         ReplaceAction replacement = ReplaceAction.run(
                 client, person.operator(), WireEndpoint.parse(node), dryRun, dryRun ? step -> {} : this::say);
         if (isJson()) {
-            out.println(JsonText.of(replacement.json()));
+            printJson(replacement.json());
         } else if (replacement.changed() && !dryRun) {
             MemberTable.print(replacement.members(), out);
         }

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.OperatorCommand.BindResource;
 import java.io.IOException;
@@ -17,14 +16,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon resource bind}. */
 @Command(
         name = "bind",
-        mixinStandardHelpOptions = true,
         description = {
             "Chooses the database server that the group uses for a resource.",
             "This is needed only if two servers have accepted writes at the same time and the group has refused the"
                     + " wrong one. The present primary is refused from then on. Each process follows when its agent"
                     + " hears of the change, and checks the chosen server for lost commits."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done; with --dry-run: would be done",
             "1:there is no such resource or server",
@@ -72,12 +69,9 @@ public final class ResourceBindCommand extends GroupTask {
                 "resource " + resource,
                 "nemcon resource servers " + resource);
         if (isJson()) {
-            out.println(JsonText.of(new Bound(resource, choice.server, choice.any, dryRun, refusal)));
+            printJson(new Bound(resource, choice.server, choice.any, dryRun, refusal));
         }
-        if (!refusal.isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + refusal);
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(refusal, dryRun);
         if (!isJson()) {
             Details details = new Details(out);
             details.line("resource", resource);

@@ -20,13 +20,11 @@ import picocli.CommandLine.Option;
 /** {@code nemcon resource list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists all resources by name: active agent, last scan, prepared and unfinished branches, incidents.",
             "The group asks for a full scan only after an event such as the end of an application, so an old one is no"
                     + " problem."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "2:wrong usage",

@@ -19,14 +19,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon resource on-loss}. */
 @Command(
         name = "on-loss",
-        mixinStandardHelpOptions = true,
         description = {
             "Shows or chooses what happens if a database loses commits, as in a failover.",
             "With 'suspend', the default, applications can't use it until an operator resumes it. With 'continue' an"
                     + " incident is opened and work goes on, on data that may disagree with the other databases. Choose"
                     + " 'suspend' again before you restore several databases."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:refused, or there is no such resource",
@@ -53,10 +51,8 @@ final class ResourceOnLossCommand extends LedgerTask {
     protected int run(GroupClient client, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         ResourceName name = new ResourceName(resource);
-        String refusal = choice == null ? "" : choose(client, name, choice);
-        if (!refusal.isEmpty()) {
-            say("refused: " + refusal);
-            return ExitCodes.FAILED;
+        if (choice != null) {
+            requireAccepted(choose(client, name, choice), false);
         }
         Lookups.resource(client, name);
         boolean goesOn =

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.RemoveAction;
 import io.nemcon.core.id.ResourceName;
@@ -22,14 +21,12 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon resource remove}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         description = {
             "Removes a database or queue that is permanently gone.",
             "Until it is removed, the group keeps the transaction outcomes that its next recovery scan would need."
                     + " Refused while a running process has not closed its data source of the resource, and while it"
                     + " has unfinished branches or open incidents (see --settled)."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:removed; with --dry-run: would be removed",
             "1:refused, or there is no such resource; with --dry-run: would be refused",
@@ -83,15 +80,13 @@ final class ResourceRemoveCommand extends LedgerTask {
             throw new IllegalArgumentException("name one resource, or give --all");
         }
         if (resource != null) {
-            return remove(client, new ResourceName(resource), left, out);
+            remove(client, new ResourceName(resource), left, out);
+            return ExitCodes.DONE;
         }
         List<RemoveAction> rehearsals = new ArrayList<>();
         for (ResourceRow row : Listings.allResources(client)) { // If one is refused, none is removed.
             RemoveAction rehearsal = RemoveAction.run(client, person.operator(), row.resource(), settled, left, true);
-            if (!rehearsal.refusal().isEmpty()) {
-                say((dryRun ? "would be refused: " : "refused: ") + rehearsal.refusal());
-                return ExitCodes.FAILED;
-            }
+            requireAccepted(rehearsal.refusal(), dryRun);
             rehearsals.add(rehearsal);
         }
         if (rehearsals.isEmpty()) {
@@ -99,28 +94,22 @@ final class ResourceRemoveCommand extends LedgerTask {
         }
         for (RemoveAction rehearsal : rehearsals) {
             ResourceRow seen = rehearsal.before();
-            if (remove(client, seen.resource(), RemoveAction.leftIn(seen), out) != ExitCodes.DONE) {
-                return ExitCodes.FAILED;
-            }
+            remove(client, seen.resource(), RemoveAction.leftIn(seen), out);
         }
         return ExitCodes.DONE;
     }
 
-    private int remove(GroupClient client, ResourceName name, @Nullable Long seen, PrintWriter out)
+    private void remove(GroupClient client, ResourceName name, @Nullable Long seen, PrintWriter out)
             throws AskFailedException, IOException, InterruptedException {
         RemoveAction remove = RemoveAction.run(client, person.operator(), name, settled, seen, dryRun);
         String refusal = remove.refusal();
         if (isJson()) {
-            out.println(JsonText.of(remove.json()));
+            printJson(remove.json());
         }
-        if (!refusal.isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + refusal);
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(refusal, dryRun);
         if (!isJson()) {
             print(remove.before(), new Details(out));
         }
-        return ExitCodes.DONE;
     }
 
     private void print(ResourceRow before, Details out) {

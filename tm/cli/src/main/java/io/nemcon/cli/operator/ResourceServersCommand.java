@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Lookups;
 import io.nemcon.core.id.ResourceName;
 import io.nemcon.core.protocol.Answer.PrimaryAnswer;
@@ -19,12 +18,10 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon resource servers}. */
 @Command(
         name = "servers",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the database servers that processes have found under a resource's name.",
             "The group uses the primary. A refused server has accepted writes at the same time, as a copy does."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:there is no such resource", "2:wrong usage", "3:no leader answered"},
         footer = {"", "Example:", "  nemcon resource servers orders"})
 public final class ResourceServersCommand extends GroupTask {
@@ -44,7 +41,7 @@ public final class ResourceServersCommand extends GroupTask {
         PrimaryAnswer.Servers known = client.query(new DeciderQuery.Servers(name, null), PrimaryAnswer.Servers.class);
         boolean anyServer = !known.bindable() && known.version() > 0;
         if (isJson()) {
-            out.println(JsonText.of(new Listing(
+            printJson(new Listing(
                     resource,
                     anyServer,
                     known.servers().stream()
@@ -54,7 +51,7 @@ public final class ResourceServersCommand extends GroupTask {
                                     server.id(),
                                     server.foundBy(),
                                     Instant.ofEpochMilli(server.foundMs()).toString()))
-                            .toList())));
+                            .toList()));
             return ExitCodes.DONE;
         }
         Details details = new Details(out);

@@ -4,7 +4,6 @@ import io.nemcon.admin.HealthCheck;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Lookups;
 import io.nemcon.admin.group.ResourceView;
 import io.nemcon.core.id.ResourceName;
@@ -22,9 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon resource show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows a resource: its agents, last scan, unfinished branches and incidents.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:there is no such resource",
@@ -49,7 +46,7 @@ final class ResourceShowCommand extends LedgerTask {
         ResourceRow row = view.row();
         long nowMs = System.currentTimeMillis();
         if (isJson()) {
-            out.println(JsonText.of(view.json()));
+            printJson(view.json());
         } else {
             Details details = new Details(out);
             print(row, details, nowMs);

@@ -18,9 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon service list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists services by name, with their numbers of instances.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "2:wrong usage",

@@ -4,7 +4,6 @@ import io.nemcon.admin.InstanceRemoval;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.InstanceKey;
 import java.io.IOException;
@@ -18,12 +17,10 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon service remove}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         description = {
             "Removes an instance of a service, whichever protocol has registered it.",
             "A client that is still running may register it again."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:removed; with --dry-run: would be removed",
             "1:refused, or there is no such instance",
@@ -58,12 +55,9 @@ final class ServiceRemoveCommand extends GroupTask {
         InstanceKey key = new InstanceKey(new ServiceName(service), id);
         InstanceRemoval removal = InstanceRemoval.run(client, person.operator(), key, since.toEpochMilli(), dryRun);
         if (isJson()) {
-            out.println(JsonText.of(removal.json()));
+            printJson(removal.json());
         }
-        if (!removal.refusal().isEmpty()) {
-            say((dryRun ? "would be refused: " : "refused: ") + removal.refusal());
-            return ExitCodes.FAILED;
-        }
+        requireAccepted(removal.refusal(), dryRun);
         if (!isJson()) {
             new Details(out).line("instance", key + (dryRun ? " would be" : " is") + " removed");
         }

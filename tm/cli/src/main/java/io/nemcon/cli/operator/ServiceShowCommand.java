@@ -4,7 +4,6 @@ import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
 import io.nemcon.admin.group.InstanceFilter;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.Listings;
 import io.nemcon.admin.group.Page;
 import io.nemcon.admin.group.ServiceJson;
@@ -25,9 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon service show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows the instances of a service, by id; with --output json also tags and metadata.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the service has no instance", "2:wrong usage", "3:no leader answered"})
 final class ServiceShowCommand extends GroupTask {
 
@@ -65,7 +62,7 @@ final class ServiceShowCommand extends GroupTask {
                 paging.limit());
         Page<RegisteredInstance> page = found.instances();
         if (isJson()) {
-            out.println(JsonText.of(found.json()));
+            printJson(found.json());
         } else {
             table(found).print(out);
             page.rows().forEach(row -> printRemarks(found.describe(row), out));

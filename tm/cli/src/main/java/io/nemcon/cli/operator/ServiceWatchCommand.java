@@ -25,13 +25,11 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon service watch}. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the instances of services, then a line for each change, until Ctrl-C.",
             "If its node fails, it continues at another one without missing a change; if changes may have been"
                     + " missed, it prints all instances again."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the time given with --for has elapsed", "2:wrong usage", "3:no node answered"})
 final class ServiceWatchCommand extends GroupTask {
 
@@ -54,7 +52,7 @@ final class ServiceWatchCommand extends GroupTask {
         Duration length = Duration.ofSeconds(Math.min(seconds, EVER_SECONDS));
         new GroupWatch().read(client.group(), topics, length, client.timeout(), event -> {
             if (isJson()) {
-                printJson(event, out);
+                printAsJson(event, out);
             } else {
                 print(event, out);
             }
@@ -63,7 +61,7 @@ final class ServiceWatchCommand extends GroupTask {
         return ExitCodes.DONE;
     }
 
-    private static void printJson(WatchNews event, PrintWriter out) throws IOException {
+    private static void printAsJson(WatchNews event, PrintWriter out) throws IOException {
         long index = event.point().index();
         if (event.fresh()) {
             List<RegisteredInstance> state = event.changes().stream()

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.LeaderAction;
 import io.nemcon.wire.WireEndpoint;
 import java.io.IOException;
@@ -15,12 +14,10 @@ import picocli.CommandLine.Option;
 /** {@code nemcon transfer-leader}: hands leadership over to another voter. */
 @Command(
         name = "transfer-leader",
-        mixinStandardHelpOptions = true,
         description = {
             "Makes another voter the leader, for example before maintenance.",
             "Running transactions pause for a moment and continue.",
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done, or it was the leader already",
             "1:refused, or the other voter did not take over",
@@ -54,11 +51,7 @@ public final class TransferLeaderCommand extends GroupTask {
                 from.isEmpty() ? null : WireEndpoint.parse(from),
                 to.isEmpty() ? null : WireEndpoint.parse(to),
                 dryRun);
-        if (isJson()) {
-            out.println(JsonText.of(transfer.json()));
-        } else {
-            out.println(transfer.leader() + " is the leader");
-        }
+        print(transfer::json, () -> out.println(transfer.leader() + " is the leader"));
         if (transfer.missed() != null) {
             say(transfer.missed() + " did not take over in time: 'nemcon member list' shows whether it lags behind");
             return ExitCodes.FAILED;

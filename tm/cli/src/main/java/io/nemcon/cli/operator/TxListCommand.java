@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 /** {@code nemcon tx list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists unfinished transactions, oldest first.",
             "COMMITTED and ABORTED: decided, and not yet finished in every database. PENDING: the agent of its last"
@@ -28,7 +27,6 @@ import picocli.CommandLine.Mixin;
                     + " out of all.",
             "Transactions that are still active are not listed: only their applications know them."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"},
         footer = {"", "Example:", "  nemcon tx list --nodes tm1:7650,tm2:7650,tm3:7650"})
 final class TxListCommand extends LedgerTask {

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.ResolveAction;
 import io.nemcon.admin.group.TxId;
 import io.nemcon.core.id.Gtrid;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon tx resolve}: decides a transaction that nobody else can decide. */
 @Command(
         name = "resolve",
-        mixinStandardHelpOptions = true,
         description = {
             "Commits or rolls back a transaction that needs an operator. The decision is final; agents carry it out.",
             "FORGOTTEN: commit or rollback, once an agent has reported one of its branches.",
@@ -35,7 +33,6 @@ import picocli.CommandLine.Parameters;
             "COMMITTED, and held after a restore of several databases: commit or rollback.",
             "Otherwise COMMITTED or ABORTED: refused."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:decided; with --dry-run: would be decided",
             "1:refused; with --dry-run: would be refused",
@@ -76,15 +73,12 @@ final class TxResolveCommand extends LedgerTask {
         String refusal = resolve.refusal();
         TransactionDetail now = resolve.transaction().detail();
         if (isJson()) {
-            out.println(JsonText.of(resolve.json()));
+            printJson(resolve.json());
         } else if (refusal.isEmpty()) {
             print(now, decision, agents(client, now.left()), new Details(out));
         }
-        if (refusal.isEmpty()) {
-            return ExitCodes.DONE;
-        }
-        say((dryRun ? "would be refused: " : "refused: ") + refusal);
-        return ExitCodes.FAILED;
+        requireAccepted(refusal, dryRun);
+        return ExitCodes.DONE;
     }
 
     /**

@@ -3,7 +3,6 @@ package io.nemcon.cli.operator;
 import io.nemcon.admin.group.AskFailedException;
 import io.nemcon.admin.group.ExitCodes;
 import io.nemcon.admin.group.GroupClient;
-import io.nemcon.admin.group.JsonText;
 import io.nemcon.admin.group.TransactionState;
 import io.nemcon.admin.group.TransactionView;
 import io.nemcon.core.id.ResourceName;
@@ -25,9 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon tx show}. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows a transaction: state, owner, joined sessions, unfinished branches, incidents.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "2:wrong usage", "3:no leader answered"})
 final class TxShowCommand extends LedgerTask {
 
@@ -42,7 +39,7 @@ final class TxShowCommand extends LedgerTask {
             throws AskFailedException, IOException, InterruptedException {
         TransactionView found = TransactionView.ask(client, tx);
         if (isJson()) {
-            out.println(JsonText.of(found.json(null)));
+            printJson(found.json(null));
         } else {
             Details details = new Details(out);
             print(found.detail(), found.state(), details, System.currentTimeMillis());

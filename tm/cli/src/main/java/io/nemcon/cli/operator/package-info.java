@@ -3,8 +3,7 @@
  * settle what agents can't decide.
  *
  * <p>May import: {@code core}, {@code node}, {@code wire}, {@code client.group}, {@code client.watch}, {@code server},
- * {@code cli.node}, {@code admin.group},
- * {@code cli.context}. Start reading at {@link
+ * {@code cli.task}, {@code cli.node}, {@code admin.group}, {@code cli.context}. Start reading at {@link
  * io.nemcon.cli.operator.TxCommand}. What the commands ask and write is in {@code admin.group}.
  */
 @NullMarked

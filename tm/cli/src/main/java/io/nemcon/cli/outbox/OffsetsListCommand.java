@@ -1,7 +1,5 @@
 package io.nemcon.cli.outbox;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.cli.operator.Table;
 import io.nemcon.client.outbox.internal.MessageTable;
 import io.nemcon.client.outbox.internal.OutboxTable;
@@ -13,30 +11,24 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code nemcon offsets list}. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = "Lists the next offset of each consumer group in each partition.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:the offsets could not be read", "2:wrong usage", "3:the database does not answer"})
-final class OffsetsListCommand implements Callable<Integer> {
+final class OffsetsListCommand extends OutboxTask {
 
-    private record Row(String group, String topic, String topicId, int partition, long next) {}
+    public record Row(String group, String topic, String topicId, int partition, long nextOffset) {}
 
-    @Mixin
-    private OutboxOptions options = new OutboxOptions();
-
-    @Override
-    public Integer call() throws IOException {
-        return options.runOnOffsets(this::list);
+    OffsetsListCommand() {
+        super(MessageTable.Kind.OFFSETS);
     }
 
-    private void list(Connection connection, OutboxTable dialect, PrintWriter out) throws SQLException, IOException {
+    @Override
+    void run(Connection connection, OutboxTable dialect, PrintWriter out) throws SQLException, IOException {
         List<Row> all = new ArrayList<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
@@ -48,27 +40,13 @@ final class OffsetsListCommand implements Callable<Integer> {
                         rows.getString(1), rows.getString(2), rows.getString(3), rows.getInt(4), rows.getLong(5)));
             }
         }
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> write(all, json)));
+        if (isJson()) {
+            printJson(Map.of("offsets", all));
             return;
         }
         Table table = new Table("GROUP", "TOPIC", "PARTITION", "NEXT OFFSET", "TOPIC ID");
-        all.forEach(row ->
-                table.row(row.group, row.topic, String.valueOf(row.partition), String.valueOf(row.next), row.topicId));
+        all.forEach(row -> table.row(
+                row.group, row.topic, String.valueOf(row.partition), String.valueOf(row.nextOffset), row.topicId));
         table.print(out);
-    }
-
-    private static void write(List<Row> all, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("offsets");
-        for (Row row : all) {
-            json.writeStartObject();
-            json.writeStringField("group", row.group);
-            json.writeStringField("topic", row.topic);
-            json.writeStringField("topicId", row.topicId);
-            json.writeNumberField("partition", row.partition);
-            json.writeNumberField("nextOffset", row.next);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 }

@@ -1,6 +1,5 @@
 package io.nemcon.cli.outbox;
 
-import io.nemcon.cli.login.CommandAnswer;
 import io.nemcon.client.outbox.internal.MessageTable;
 import io.nemcon.client.outbox.internal.OutboxTable;
 import java.io.IOException;
@@ -8,30 +7,24 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon offsets lower}. */
 @Command(
         name = "lower",
-        mixinStandardHelpOptions = true,
         description = {
             "Lowers the stored offset of a partition, so that its later records are processed again.",
             "Stop the group's listeners first, and also reset the group's offset in Kafka, with kafka-consumer-groups.sh."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:the stored offset is not that of --from",
             "2:wrong usage",
             "3:the database does not answer"
         })
-final class OffsetsLowerCommand implements Callable<Integer> {
-
-    @Mixin
-    private OutboxOptions options = new OutboxOptions();
+final class OffsetsLowerCommand extends OutboxTask {
 
     @Option(names = "--consumer-group", required = true, paramLabel = "GROUP", description = "The listener's group.")
     private String group = "";
@@ -52,12 +45,12 @@ final class OffsetsLowerCommand implements Callable<Integer> {
     @Option(names = "--to", required = true, paramLabel = "OFFSET", description = "The first record to process again.")
     private long to;
 
-    @Override
-    public Integer call() throws IOException {
-        return options.runOnOffsets(this::lower);
+    OffsetsLowerCommand() {
+        super(MessageTable.Kind.OFFSETS);
     }
 
-    private void lower(Connection connection, OutboxTable dialect, PrintWriter out) throws SQLException, IOException {
+    @Override
+    void run(Connection connection, OutboxTable dialect, PrintWriter out) throws SQLException, IOException {
         if (to < 0 || to >= from) {
             throw new IllegalArgumentException("--to must be at least 0, and below --from");
         }
@@ -74,9 +67,9 @@ final class OffsetsLowerCommand implements Callable<Integer> {
                         + partition + " of " + topic + ": see nemcon offsets list");
             }
         }
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> json.writeNumberField("nextOffset", to)));
+        if (isJson()) {
+            printJson(Map.of("nextOffset", to));
         }
-        options.say("the stored offset is " + to + "; now reset the group's offset in Kafka, and start its listeners");
+        say("the stored offset is " + to + "; now reset the group's offset in Kafka, and start its listeners");
     }
 }

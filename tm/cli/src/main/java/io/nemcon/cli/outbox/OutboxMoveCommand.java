@@ -8,27 +8,20 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon outbox move}: hands messages to another owner. */
 @Command(
         name = "move",
-        mixinStandardHelpOptions = true,
         description = {
             "Hands the messages of one owner to another, for example after an application was renamed.",
             "They keep their order, but messages that the new owner has already delivered have overtaken them."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:there is no such message", "2:wrong usage", "3:the database does not answer"})
-final class OutboxMoveCommand implements Callable<Integer> {
-
-    @Mixin
-    private OutboxOptions options = new OutboxOptions();
+final class OutboxMoveCommand extends OutboxTask {
 
     private static final class Source {
 
@@ -48,13 +41,9 @@ final class OutboxMoveCommand implements Callable<Integer> {
     @Option(names = "--topic", paramLabel = "TOPIC", description = "Move only the messages to this topic.")
     private @Nullable String topic;
 
-    @Override
-    public Integer call() throws IOException {
-        return options.run(this::move);
-    }
-
     /** Uses one statement, so that the new owner never sees a message without the earlier ones of its key. */
-    private void move(Connection connection, OutboxTable table, PrintWriter out) throws SQLException, IOException {
+    @Override
+    void run(Connection connection, OutboxTable table, PrintWriter out) throws SQLException, IOException {
         String owner = source.owner;
         if (owner == null && !source.unowned) {
             throw new IllegalArgumentException("give either --from or --unowned");
@@ -72,7 +61,7 @@ final class OutboxMoveCommand implements Callable<Integer> {
                 throw new SQLException("there is no message " + (owner == null ? "without an owner" : "of " + owner)
                         + (topic == null ? "" : " to " + topic) + ": see nemcon outbox list");
             }
-            options.report(moved, out, "moved");
+            report(moved, "moved");
         }
     }
 }

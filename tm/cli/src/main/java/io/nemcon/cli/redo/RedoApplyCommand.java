@@ -1,7 +1,7 @@
 package io.nemcon.cli.redo;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.admin.group.JsonSchemas;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.redo.Difference;
 import io.nemcon.xa.redo.Redo;
@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code nemcon redo apply}: puts back committed transactions that the database lost. */
 @Command(
         name = "apply",
-        mixinStandardHelpOptions = true,
         description = {
             "Replays the committed transactions that a database lost, in their original order.",
             "Each transaction is replayed completely or skipped: if a row has changed since, the difference is"
@@ -31,7 +29,6 @@ import picocli.CommandLine.Option;
             "First stop everything that writes to the database. Connect as the owner of the tables; on PostgreSQL as"
                     + " a superuser, or as a role that may set session_replication_role."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the database has every selected transaction of the redo log; with --dry-run: would have",
             "1:transactions were skipped or may still be missing, see the output; or a redo file is damaged or"
@@ -40,13 +37,10 @@ import picocli.CommandLine.Option;
             "3:the database does not answer; nothing was done",
             "4:the connection was lost, and some transactions may have been replayed: repeat the command"
         })
-final class RedoApplyCommand implements Callable<Integer> {
+final class RedoApplyCommand extends RedoTask {
 
     /** Refused transactions to show; further ones are only counted. */
     private static final int REFUSED_SHOWN_MAX = 1_000;
-
-    @Mixin
-    private RedoOptions options = new RedoOptions();
 
     @Option(names = "--dry-run", description = "Try everything, then roll it back.")
     private boolean dryRun;
@@ -60,42 +54,37 @@ final class RedoApplyCommand implements Callable<Integer> {
     private long rows;
 
     @Override
-    public Integer call() {
-        return options.run(this::apply);
-    }
-
-    private int apply(PrintWriter out) throws SQLException, IOException {
+    int execute(PrintWriter out) throws SQLException, IOException {
         incident.prepare();
-        Redo.Choice choice = options.choice();
-        RedoFiles files = options.files();
+        Redo.Choice choice = choice();
+        RedoFiles files = files();
         if (incident.holdsBranches(files.resource())) {
-            options.say("nothing was replayed, because the incident of " + files.resource()
+            say("nothing was replayed, because the incident of " + files.resource()
                     + " could not be closed afterwards. Do as the refusal above says, and repeat the command");
             return CommandAnswer.FAILED;
         }
-        Redo database = options.connect();
+        Redo database = connect();
         if (database == null) {
             return CommandAnswer.NO_ANSWER;
         }
         try (database) {
             String which = database.describeDatabase();
             if (!files.database().isEmpty() && !which.equals(files.database())) {
-                options.say("the redo log was written for " + files.database() + ", but the connected database is "
-                        + which);
+                say("the redo log was written for " + files.database() + ", but the connected database is " + which);
             }
             Redo.Lost lost = database.findLostBranches(files, choice);
-            options.say(Plurals.count(lost.checkedCount(), "branch is", "branches are") + " in the redo log, "
+            say(Plurals.count(lost.checkedCount(), "branch is", "branches are") + " in the redo log, "
                     + Plurals.count(lost.branches().size(), "of them is", "of them are") + " missing in the database");
             try {
                 database.replay(files, lost, choice.sinceMs(), dryRun, this::note);
             } catch (SQLException e) {
-                options.say("the replay failed after " + Plurals.count(back, "transaction")
-                        + "; repeat the command. Cause: " + e.getMessage());
+                say("the replay failed after " + Plurals.count(back, "transaction") + "; repeat the command. Cause: "
+                        + e.getMessage());
                 return CommandAnswer.UNKNOWN;
             }
-            lost.doubts().forEach(options::say);
+            lost.doubts().forEach(this::say);
             if (!lost.complete() && lost.doubts().isEmpty() && choice.gtrid() == null && lost.checkedCount() > 0) {
-                options.say("more transactions may be missing: the restored database lacked even the first one that"
+                say("more transactions may be missing: the restored database lacked even the first one that"
                         + " was read, so it may also lack some that are older than the redo log or than --since");
             }
             boolean whole = refusedCount == 0 && lost.complete();
@@ -125,8 +114,8 @@ final class RedoApplyCommand implements Callable<Integer> {
 
     private void print(PrintWriter out, RedoFiles files, Redo.Lost lost, SetBackIncident.Closing closing)
             throws IOException {
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> write(json, files, lost, closing)));
+        if (isJson()) {
+            printJson(report(files, lost, closing));
             return;
         }
         for (Redo.Result result : refused) {
@@ -153,56 +142,54 @@ final class RedoApplyCommand implements Callable<Integer> {
         }
     }
 
-    private void write(JsonGenerator json, RedoFiles files, Redo.Lost lost, SetBackIncident.Closing closing)
-            throws IOException {
-        json.writeStringField("resource", files.resource());
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeNumberField("read", lost.checkedCount());
-        json.writeNumberField("missing", lost.branches().size());
-        json.writeNumberField("putBack", back);
-        json.writeNumberField("rowsPutBack", rows);
-        json.writeNumberField("leftOut", refusedCount);
-        json.writeNumberField("unverified", lost.unverifiedCount());
-        json.writeArrayFieldStart("refused");
-        for (Redo.Result result : refused) {
-            json.writeStartObject();
-            RedoListCommand.head(json, result.branch(), result.rowCount());
-            json.writeArrayFieldStart("differences");
-            for (Difference one : result.differences()) {
-                difference(json, one);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        Long closed = closing.incident();
-        if (closed == null) {
-            json.writeNullField("incidentClosed");
-        } else {
-            json.writeNumberField("incidentClosed", closed);
-        }
-        json.writeStringField("incidentWords", closing.words());
+    public record Report(
+            String resource,
+            boolean dryRun,
+            long read,
+            long missing,
+            long putBack,
+            long rowsPutBack,
+            long leftOut,
+            long unverified,
+            List<RefusedJson> refused,
+            @Nullable Long incidentClosed,
+            String incidentWords) {}
+
+    public record RefusedJson(@JsonSchemas.Inline BranchJson branch, List<DifferenceJson> differences) {}
+
+    public record DifferenceJson(String table, String key, String words, List<ColumnJson> columns) {}
+
+    public record ColumnJson(
+            String column,
+            @Nullable String found,
+            @Nullable String left,
+            @Nullable String now) {}
+
+    private Report report(RedoFiles files, Redo.Lost lost, SetBackIncident.Closing closing) {
+        return new Report(
+                files.resource(),
+                dryRun,
+                lost.checkedCount(),
+                lost.branches().size(),
+                back,
+                rows,
+                refusedCount,
+                lost.unverifiedCount(),
+                refused.stream().map(RedoApplyCommand::json).toList(),
+                closing.incident(),
+                closing.words());
     }
 
-    private static void difference(JsonGenerator json, Difference one) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("table", one.table());
-        json.writeStringField("key", one.key());
-        json.writeStringField("words", one.reason());
-        json.writeArrayFieldStart("columns");
-        for (Difference.Column column : one.columns()) {
-            json.writeStartObject();
-            json.writeStringField("column", column.name());
-            value(json, "found", column.oldValue());
-            value(json, "left", column.newValue());
-            value(json, "now", column.currentValue());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static RefusedJson json(Redo.Result result) {
+        return new RefusedJson(
+                new BranchJson(result.branch(), result.rowCount()),
+                result.differences().stream().map(RedoApplyCommand::json).toList());
     }
 
-    private static void value(JsonGenerator json, String name, @Nullable String value) throws IOException {
-        json.writeStringField(name, value);
+    private static DifferenceJson json(Difference difference) {
+        List<ColumnJson> columns = difference.columns().stream()
+                .map(one -> new ColumnJson(one.name(), one.oldValue(), one.newValue(), one.currentValue()))
+                .toList();
+        return new DifferenceJson(difference.table(), difference.key(), difference.reason(), columns);
     }
 }

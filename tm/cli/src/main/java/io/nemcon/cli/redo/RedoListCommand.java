@@ -1,7 +1,7 @@
 package io.nemcon.cli.redo;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.admin.group.JsonSchemas;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.redo.Redo;
@@ -14,33 +14,27 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon redo list}: lists the transactions of the redo log. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the committed transactions in the redo log, newest last.",
             "With --url it also shows for each whether the database still has it."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:a redo file is damaged, or the database could not be read",
             "2:wrong usage",
             "3:the database does not answer"
         })
-final class RedoListCommand implements Callable<Integer> {
-
-    @Mixin
-    private RedoOptions options = new RedoOptions();
+final class RedoListCommand extends RedoTask {
 
     @Option(
             names = "--limit",
@@ -52,22 +46,23 @@ final class RedoListCommand implements Callable<Integer> {
     /** One branch, with the number of its rows in place of the rows. */
     private record Line(ChangedBranch branch, long rows) {}
 
-    @Override
-    public Integer call() {
-        return options.run(this::list);
-    }
+    public record Listing(String resource, long files, long older, List<LineJson> transactions) {}
 
-    private int list(PrintWriter out) throws SQLException, IOException {
+    public record LineJson(
+            @JsonSchemas.Inline BranchJson branch, @Nullable String database) {}
+
+    @Override
+    int execute(PrintWriter out) throws SQLException, IOException {
         if (limit < 1 || limit > 100_000) {
             throw new IllegalArgumentException("--limit must be between 1 and 100000, but is " + limit);
         }
-        Redo.Choice choice = options.choice();
-        RedoFiles files = options.files();
+        Redo.Choice choice = choice();
+        RedoFiles files = files();
         Newest newest = new Newest(limit, choice);
         files.read(choice.sinceMs(), newest::add);
         Map<BranchId, Presence> presence = Map.of();
-        if (options.isDatabaseNamed()) {
-            Redo database = options.connect();
+        if (isDatabaseNamed()) {
+            Redo database = connect();
             if (database == null) {
                 return CommandAnswer.NO_ANSWER;
             }
@@ -113,21 +108,10 @@ final class RedoListCommand implements Callable<Integer> {
 
     private void print(PrintWriter out, RedoFiles files, Newest newest, Map<BranchId, Presence> presence)
             throws IOException {
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> {
-                json.writeStringField("resource", files.resource());
-                json.writeNumberField("files", files.fileCount());
-                json.writeNumberField("older", newest.left);
-                json.writeArrayFieldStart("transactions");
-                for (Line line : newest.lines) {
-                    json.writeStartObject();
-                    head(json, line.branch(), line.rows());
-                    json.writeStringField(
-                            "database", message(presence.get(line.branch().id())));
-                    json.writeEndObject();
-                }
-                json.writeEndArray();
-            }));
+        if (isJson()) {
+            List<LineJson> lines =
+                    newest.lines.stream().map(line -> json(line, presence)).toList();
+            printJson(new Listing(files.resource(), files.fileCount(), newest.left, lines));
             return;
         }
         out.printf(
@@ -145,18 +129,14 @@ final class RedoListCommand implements Callable<Integer> {
                     there == null ? "" : there);
         }
         if (newest.left > 0) {
-            options.say(Plurals.count(newest.left, "older transaction is", "older transactions are")
+            say(Plurals.count(newest.left, "older transaction is", "older transactions are")
                     + " not shown: see --limit and --since");
         }
     }
 
-    /** Writes the fields of a branch that every command shows. */
-    static void head(JsonGenerator json, ChangedBranch branch, long rows) throws IOException {
-        json.writeStringField("tx", branch.id().gtrid().toString());
-        json.writeStringField("branch", branch.id().toString());
-        json.writeStringField("application", branch.application());
-        json.writeStringField("at", Instant.ofEpochMilli(branch.preparedAtMs()).toString());
-        json.writeNumberField("rows", rows);
+    private static LineJson json(Line line, Map<BranchId, Presence> presence) {
+        ChangedBranch branch = line.branch();
+        return new LineJson(new BranchJson(branch, line.rows()), message(presence.get(branch.id())));
     }
 
     private static @Nullable String message(@Nullable Presence presence) {

@@ -1,7 +1,7 @@
 package io.nemcon.cli.redo;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.admin.group.JsonSchemas;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.redo.Difference;
 import io.nemcon.xa.redo.Redo;
@@ -12,25 +12,20 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon redo show}: shows the rows that committed transactions changed. */
 @Command(
         name = "show",
-        mixinStandardHelpOptions = true,
         description = "Shows the rows that committed transactions changed, before and after.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:a redo file is damaged, or there is no such transaction", "2:wrong usage"})
-final class RedoShowCommand implements Callable<Integer> {
-
-    @Mixin
-    private RedoOptions options = new RedoOptions();
+final class RedoShowCommand extends RedoTask {
 
     @Option(
             names = "--limit",
@@ -43,16 +38,12 @@ final class RedoShowCommand implements Callable<Integer> {
     private long left;
 
     @Override
-    public Integer call() {
-        return options.run(this::show);
-    }
-
-    private int show(PrintWriter out) throws IOException {
+    int execute(PrintWriter out) throws IOException {
         if (limit < 1 || limit > 100_000) {
             throw new IllegalArgumentException("--limit must be between 1 and 100000, but is " + limit);
         }
-        Redo.Choice choice = options.choice();
-        RedoFiles files = options.files();
+        Redo.Choice choice = choice();
+        RedoFiles files = files();
         List<ChangedBranch> parts = new ArrayList<>();
         files.read(choice.sinceMs(), part -> {
             if (choice.matches(part)) {
@@ -72,17 +63,20 @@ final class RedoShowCommand implements Callable<Integer> {
                 shown += taken;
             }
         });
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> write(json, files, parts)));
+        if (isJson()) {
+            printJson(new Listing(
+                    files.resource(),
+                    left,
+                    parts.stream().map(RedoShowCommand::json).toList()));
         } else {
             parts.forEach(part -> print(out, part));
         }
         if (parts.isEmpty()) {
-            options.say("the redo log of " + files.resource() + " has no such transaction");
+            say("the redo log of " + files.resource() + " has no such transaction");
             return CommandAnswer.FAILED;
         }
         if (left > 0) {
-            options.say(Plurals.count(left, "more row is", "more rows are") + " not shown: see --limit and --gtrid");
+            say(Plurals.count(left, "more row is", "more rows are") + " not shown: see --limit and --gtrid");
         }
         return CommandAnswer.DONE;
     }
@@ -124,39 +118,36 @@ final class RedoShowCommand implements Callable<Integer> {
         return String.join(", ", words);
     }
 
-    private void write(JsonGenerator json, RedoFiles files, List<ChangedBranch> parts) throws IOException {
-        json.writeStringField("resource", files.resource());
-        json.writeNumberField("rowsLeft", left);
-        json.writeArrayFieldStart("transactions");
-        for (ChangedBranch part : parts) {
-            json.writeStartObject();
-            RedoListCommand.head(json, part, part.rows().size());
-            json.writeNumberField("part", part.partIndex());
-            json.writeArrayFieldStart("changes");
-            for (ChangedRow row : part.rows()) {
-                json.writeStartObject();
-                json.writeStringField("kind", kind(row));
-                json.writeStringField("table", row.table().toString());
-                values(json, "before", row.table().columns(), row.before());
-                values(json, "after", row.table().columns(), row.after());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    public record Listing(String resource, long rowsLeft, List<PartJson> transactions) {}
+
+    public record PartJson(@JsonSchemas.Inline BranchJson branch, long part, List<ChangeJson> changes) {}
+
+    public record ChangeJson(
+            String kind,
+            String table,
+            @Nullable Map<String, @Nullable String> before,
+            @Nullable Map<String, @Nullable String> after) {}
+
+    private static PartJson json(ChangedBranch part) {
+        List<ChangeJson> changes =
+                part.rows().stream().map(RedoShowCommand::json).toList();
+        return new PartJson(new BranchJson(part, changes.size()), part.partIndex(), changes);
     }
 
-    private static void values(JsonGenerator json, String name, List<String> columns, List<@Nullable String> row)
-            throws IOException {
+    private static ChangeJson json(ChangedRow row) {
+        List<String> columns = row.table().columns();
+        return new ChangeJson(
+                kind(row), row.table().toString(), values(columns, row.before()), values(columns, row.after()));
+    }
+
+    private static @Nullable Map<String, @Nullable String> values(List<String> columns, List<@Nullable String> row) {
         if (row.isEmpty()) {
-            json.writeNullField(name);
-            return;
+            return null;
         }
-        json.writeObjectFieldStart(name);
+        Map<String, @Nullable String> values = new LinkedHashMap<>();
         for (int i = 0; i < columns.size(); i++) {
-            json.writeStringField(columns.get(i), row.get(i));
+            values.put(columns.get(i), row.get(i));
         }
-        json.writeEndObject();
+        return values;
     }
 }

@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon certificate issue}. */
 @Command(
         name = "issue",
-        mixinStandardHelpOptions = true,
         description =
                 "Writes the folder of a further node, with a certificate and a configuration that joins the group.",
         footer = {"", "Example:", "  nemcon certificate issue tm4"})

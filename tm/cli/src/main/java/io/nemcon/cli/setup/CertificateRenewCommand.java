@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
 /** {@code nemcon certificate renew}. */
 @Command(
         name = "renew",
-        mixinStandardHelpOptions = true,
         description = {
             "Gives every node's folder a new key and certificate, from the same authority.",
             "",

@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code nemcon credential add}. */
 @Command(
         name = "add",
-        mixinStandardHelpOptions = true,
         description = {
             "Adds a credential with a new secret to every node's folder, and writes a folder for its client.",
             "",

@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 /** {@code nemcon init}: writes everything that a secured group and its first clients need. */
 @Command(
         name = "init",
-        mixinStandardHelpOptions = true,
         description = {
             "Writes the certificates, configurations and credentials of a new group.",
             "",
@@ -159,7 +158,7 @@ public final class InitCommand extends SetupTask {
     }
 
     private NewContext unusedContext() throws IOException {
-        NewContext context = new NewContext(command(), name);
+        NewContext context = new NewContext(spec(), name);
         if (context.exists()) {
             throw new IOException("the context " + name + " exists already, and is not overwritten; use another --name"
                     + " or --no-context, or run: nemcon context remove " + name);

@@ -1,6 +1,7 @@
 package io.nemcon.cli.setup;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
+import io.nemcon.cli.task.CommandTask;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -8,26 +9,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Base of the commands that write into the setup folder. */
-@Command(
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:refused, or a file can't be read or written", "2:wrong usage"})
-abstract class SetupTask implements Callable<Integer> {
+@Command(exitCodeList = {"0:done", "1:refused, or a file can't be read or written", "2:wrong usage"})
+abstract class SetupTask extends CommandTask {
 
     @Option(names = "--folder", paramLabel = "FOLDER", description = "The setup folder. Default: nemcon-setup.")
     private Path folder = Path.of("nemcon-setup");
-
-    @Spec
-    private @Nullable CommandSpec command;
 
     /**
      * @throws IllegalArgumentException if an argument can't be used
@@ -36,15 +26,13 @@ abstract class SetupTask implements Callable<Integer> {
     abstract void run(Path setupFolder) throws IOException;
 
     @Override
-    public final Integer call() {
+    protected final int run(PrintWriter out) {
         try {
             Quoting.requireOneLine("--folder", folder.toString());
             run(folder);
             return CommandAnswer.DONE;
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(command().commandLine(), String.valueOf(bad.getMessage()));
         } catch (IOException failed) {
-            CommandAnswer.say(command, describe(failed));
+            say(describe(failed));
             return CommandAnswer.FAILED;
         }
     }
@@ -62,19 +50,15 @@ abstract class SetupTask implements Callable<Integer> {
                 : String.valueOf(failed.getMessage());
     }
 
-    final CommandSpec command() {
-        return Objects.requireNonNull(command);
-    }
-
     final void warnIfAny(String warning) {
         if (!warning.isEmpty()) {
-            CommandAnswer.say(command, "warning: " + warning);
+            say("warning: " + warning);
         }
     }
 
     /** Prints what was done, and numbers the next steps. The further lines of a step are meant to be pasted. */
     final void report(String done, List<String> steps) {
-        PrintWriter out = command().commandLine().getOut();
+        PrintWriter out = out();
         done.lines().forEach(out::println);
         out.println();
         out.println("Next steps:");

@@ -3,8 +3,8 @@
  * nodes and clients: {@code nemcon init}, {@code nemcon certificate} and {@code nemcon credential}. They connect to no
  * node, and print no secret.
  *
- * <p>May import: {@code wire}, {@code cli.context}, {@code cli.login}, picocli. Start reading at
- * {@link io.nemcon.cli.setup.InitCommand}.
+ * <p>May import: {@code wire}, {@code cli.context}, {@code cli.task}, picocli. Start reading at {@link
+ * io.nemcon.cli.setup.InitCommand}.
  */
 @NullMarked
 package io.nemcon.cli.setup;

@@ -1,6 +1,6 @@
 package io.nemcon.cli.undo;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.text.Plurals;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.undo.Undo;
@@ -11,17 +11,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon undo install}: installs the undo log, or updates it after a migration. */
 @Command(
         name = "install",
-        mixinStandardHelpOptions = true,
         description = {
             "Creates the undo log: tables and triggers that record changed rows, and lock them until their"
                     + " transaction is decided.",
@@ -29,7 +26,6 @@ import picocli.CommandLine.Option;
             "Without --tables and --all, updates the undo log of the tables that are captured already: run it after a"
                     + " migration."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:installed, or it was installed already",
             "1:refused, see the output; nothing was changed",
@@ -37,10 +33,7 @@ import picocli.CommandLine.Option;
             "3:the database does not answer",
             "4:the connection was lost: repeat the command"
         })
-final class UndoInstallCommand implements Callable<Integer> {
-
-    @Mixin
-    private UndoOptions options = new UndoOptions();
+final class UndoInstallCommand extends UndoTask {
 
     @ArgGroup
     private @Nullable Tables tables;
@@ -87,13 +80,14 @@ final class UndoInstallCommand implements Callable<Integer> {
         private boolean all;
     }
 
-    @Override
-    public Integer call() throws IOException {
-        return options.run(this::install);
-    }
+    public record Installed(String resource, boolean dryRun, List<TableJson> tables, List<String> notes) {}
 
-    private int install(AdapterSettings settings, PrintWriter out) throws SQLException, IOException {
-        Undo undo = options.undo(settings).grantTo(roles.toArray(String[]::new));
+    public record Rehearsed(
+            String resource, boolean dryRun, String script, List<DifferenceJson> refusals, List<String> notes) {}
+
+    @Override
+    int run(AdapterSettings settings, PrintWriter out) throws SQLException, IOException {
+        Undo undo = undo(settings).grantTo(roles.toArray(String[]::new));
         if (capture == Capture.redo) {
             undo = undo.forRedoAlone();
         }
@@ -104,24 +98,19 @@ final class UndoInstallCommand implements Callable<Integer> {
         if (dryRun) {
             return show(script(undo), settings, out);
         }
-        List<String> notes = run(undo);
+        List<String> notes = install(undo);
         List<Captured> captured = undo.tables();
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> {
-                json.writeStringField("resource", settings.name().value());
-                json.writeBooleanField("dryRun", false);
-                UndoOptions.tables(json, captured);
-                UndoOptions.strings(json, "notes", notes);
-            }));
+        if (isJson()) {
+            printJson(new Installed(settings.name().value(), false, tablesJson(captured), notes));
             return CommandAnswer.DONE;
         }
-        UndoOptions.tables(out, captured);
-        notes.forEach(options::say);
-        options.say(Plurals.count(captured.size(), "table is", "tables are") + " captured by the undo log");
+        printTables(out, captured);
+        notes.forEach(this::say);
+        say(Plurals.count(captured.size(), "table is", "tables are") + " captured by the undo log");
         return CommandAnswer.DONE;
     }
 
-    private List<String> run(Undo undo) throws SQLException {
+    private List<String> install(Undo undo) throws SQLException {
         if (tables == null) {
             return undo.update();
         }
@@ -134,14 +123,9 @@ final class UndoInstallCommand implements Callable<Integer> {
 
     private int show(Script script, AdapterSettings settings, PrintWriter out) throws IOException {
         String text = ScriptText.of(script, settings.url());
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> {
-                json.writeStringField("resource", settings.name().value());
-                json.writeBooleanField("dryRun", true);
-                json.writeStringField("script", text);
-                UndoOptions.differences(json, "refusals", script.refusals(), settings.url());
-                UndoOptions.strings(json, "notes", script.notes());
-            }));
+        if (isJson()) {
+            List<DifferenceJson> refusals = differencesJson(script.refusals(), settings.url());
+            printJson(new Rehearsed(settings.name().value(), true, text, refusals, script.notes()));
         } else {
             out.print(text);
         }

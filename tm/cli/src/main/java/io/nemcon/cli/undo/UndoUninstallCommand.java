@@ -1,6 +1,6 @@
 package io.nemcon.cli.undo;
 
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.xa.inventory.Inventory;
 import io.nemcon.xa.inventory.Obstacle;
 import io.nemcon.xa.spi.AdapterSettings;
@@ -11,20 +11,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code nemcon undo uninstall}: removes the undo log. */
 @Command(
         name = "uninstall",
-        mixinStandardHelpOptions = true,
         description = {
             "Removes the undo log: its tables, triggers, functions and columns.",
             "Refused while a branch is undecided, or if objects of your own might be dropped with it."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:removed, or there was none",
             "1:refused, see the output; nothing was changed",
@@ -32,23 +28,18 @@ import picocli.CommandLine.Option;
             "3:the database does not answer",
             "4:the connection was lost: repeat the command"
         })
-final class UndoUninstallCommand implements Callable<Integer> {
-
-    @Mixin
-    private UndoOptions options = new UndoOptions();
+final class UndoUninstallCommand extends UndoTask {
 
     @Option(
             names = "--dry-run",
             description = "Change nothing; print the SQL script for psql, mariadb or H2's" + " RunScript.")
     private boolean dryRun;
 
-    @Override
-    public Integer call() throws IOException {
-        return options.run(this::uninstall);
-    }
+    public record Report(String resource, boolean dryRun, String script, List<DifferenceJson> refusals) {}
 
-    private int uninstall(AdapterSettings settings, PrintWriter out) throws SQLException, IOException {
-        Undo undo = options.undo(settings);
+    @Override
+    int run(AdapterSettings settings, PrintWriter out) throws SQLException, IOException {
+        Undo undo = undo(settings);
         Script script = undo.scriptOfUninstall();
         String text = ScriptText.of(script, settings.url());
         if (!dryRun) {
@@ -57,17 +48,13 @@ final class UndoUninstallCommand implements Callable<Integer> {
             }
             undo.uninstall();
         }
-        if (options.isJson()) {
-            out.println(CommandAnswer.json(json -> {
-                json.writeStringField("resource", settings.name().value());
-                json.writeBooleanField("dryRun", dryRun);
-                json.writeStringField("script", text);
-                UndoOptions.differences(json, "refusals", script.refusals(), settings.url());
-            }));
+        if (isJson()) {
+            List<DifferenceJson> refusals = differencesJson(script.refusals(), settings.url());
+            printJson(new Report(settings.name().value(), dryRun, text, refusals));
         } else if (dryRun) {
             out.print(text);
         } else {
-            options.say(script.steps().isEmpty() ? "there was nothing to remove" : "the undo log is removed");
+            say(script.steps().isEmpty() ? "there was nothing to remove" : "the undo log is removed");
         }
         return script.refusals().isEmpty() ? CommandAnswer.DONE : CommandAnswer.FAILED;
     }

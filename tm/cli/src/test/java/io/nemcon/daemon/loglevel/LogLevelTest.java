@@ -158,7 +158,8 @@ class LogLevelTest {
     @Test
     void anAgentAnswersAWrongMethodWithTheAllowedOnes() throws Exception {
         try (LogLevelRoute route = new LogLevelRoute(new LogLevels(loggers))) {
-            HttpAnswer answer = route.answer(new HttpAsk("DELETE", LogLevelRoute.PATH, Map.of(), new byte[0], "ada"));
+            HttpAnswer answer =
+                    route.answer(new HttpAsk("DELETE", LogLevelRoute.PATH, Map.of(), new byte[0], "ada", false));
 
             assertThat(answer.status()).isEqualTo(405);
             assertThat(answer.headers()).containsEntry("Allow", "GET, POST");
@@ -187,7 +188,7 @@ class LogLevelTest {
 
     private static String posted(LogLevelRoute route, String body) throws Exception {
         HttpAnswer answer = route.answer(
-                new HttpAsk("POST", LogLevelRoute.PATH, Map.of(), body.getBytes(StandardCharsets.UTF_8), "ada"));
+                new HttpAsk("POST", LogLevelRoute.PATH, Map.of(), body.getBytes(StandardCharsets.UTF_8), "ada", false));
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         answer.body().writeTo(written);
         return answer.status() + " " + written.toString(StandardCharsets.UTF_8);

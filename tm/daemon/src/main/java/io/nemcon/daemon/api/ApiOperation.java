@@ -6,6 +6,7 @@ import io.nemcon.admin.group.JsonSchemas;
 import io.nemcon.daemon.http.HttpAnswer;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Something that the API can do.
@@ -22,6 +23,14 @@ record ApiOperation(String method, String path, List<String> fields, Handler han
 
     static ApiOperation get(String path, Handler handler, String... fields) {
         return new ApiOperation("GET", path, List.of(fields), handler);
+    }
+
+    /** Returns an operation that lists a page of rows. It also takes the fields {@code after} and {@code limit}. */
+    static ApiOperation paged(String path, Handler handler, String... filters) {
+        return get(
+                path,
+                handler,
+                Stream.concat(Stream.of(filters), Stream.of("after", "limit")).toArray(String[]::new));
     }
 
     static ApiOperation post(String path, Handler handler, Class<? extends Record> body) {

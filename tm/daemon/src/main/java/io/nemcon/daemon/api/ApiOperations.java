@@ -1,6 +1,7 @@
 package io.nemcon.daemon.api;
 
 import static io.nemcon.daemon.api.ApiOperation.get;
+import static io.nemcon.daemon.api.ApiOperation.paged;
 import static io.nemcon.daemon.api.ApiOperation.post;
 
 import io.nemcon.admin.AuditPage;
@@ -45,64 +46,48 @@ final class ApiOperations {
                 get("/problems", (ask, client) -> json(status.health(client).json())),
                 get("/health", (ask, client) -> health(status.health(client))),
                 get("/decisions", (ask, client) -> json(status.decisions())),
-                get(
+                paged(
                         "/applications",
                         (ask, client) ->
                                 page(Listings.applications(client, ask.text("name"), ask.number("after"), ask.limit())),
-                        "name",
-                        "after",
-                        "limit"),
-                get(
+                        "name"),
+                paged(
                         "/transactions",
                         (ask, client) -> page(Listings.transactions(client, search(ask))),
                         "state",
                         "app",
-                        "resource",
-                        "after",
-                        "limit"),
+                        "resource"),
                 get("/transactions/{tx}", ApiOperations::transaction),
-                get(
+                paged(
                         "/incidents",
                         (ask, client) ->
                                 page(Listings.incidents(client, ask.number("after"), ask.limit(), ask.flag("closed"))),
-                        "closed",
-                        "after",
-                        "limit"),
+                        "closed"),
                 get(
                         "/incidents/{incident}",
                         (ask, client) -> json(
                                 IncidentView.ask(client, ask.nameAsNumber()).json())),
-                get(
+                paged(
                         "/locks",
                         (ask, client) ->
                                 page(Listings.locks(client, ask.text("prefix"), ask.text("after"), ask.limit())),
-                        "prefix",
-                        "after",
-                        "limit"),
+                        "prefix"),
                 get(
                         "/locks/{lock}",
                         (ask, client) -> json(LockJson.Lock.of(Lookups.lock(client, new LockName(ask.name()))))),
-                get(
+                paged(
                         "/waits",
                         (ask, client) ->
                                 page(Listings.awaitedLocks(client, ask.text("prefix"), ask.text("after"), ask.limit())),
-                        "prefix",
-                        "after",
-                        "limit"),
+                        "prefix"),
                 get("/row-waits", (ask, client) -> json(WaitJson.RowWaits.of(client.rowWaits()))),
-                get(
-                        "/elections",
-                        (ask, client) -> page(Listings.elections(client, ask.text("after"), ask.limit())),
-                        "after",
-                        "limit"),
-                get(
+                paged("/elections", (ask, client) -> page(Listings.elections(client, ask.text("after"), ask.limit()))),
+                paged(
                         "/services",
                         (ask, client) ->
                                 page(Listings.services(client, ask.text("prefix"), ask.text("after"), ask.limit())),
-                        "prefix",
-                        "after",
-                        "limit"),
-                get(
+                        "prefix"),
+                paged(
                         "/services/{service}",
                         (ask, client) -> json(Listings.instances(
                                         client,
@@ -113,20 +98,14 @@ final class ApiOperations {
                                 .json()),
                         "search",
                         "health",
-                        "zone",
-                        "after",
-                        "limit"),
+                        "zone"),
                 get("/zones/{service}", (ask, client) -> json(Listings.zones(client, new ServiceName(ask.name())))),
-                get(
-                        "/resources",
-                        (ask, client) -> page(Listings.resources(client, ask.text("after"), ask.limit())),
-                        "after",
-                        "limit"),
+                paged("/resources", (ask, client) -> page(Listings.resources(client, ask.text("after"), ask.limit()))),
                 get(
                         "/resources/{resource}",
                         (ask, client) -> json(Lookups.resourceView(client, new ResourceName(ask.name()))
                                 .json())),
-                get(
+                paged(
                         "/audit",
                         (ask, client) -> json(AuditPage.ask(
                                         client,
@@ -138,12 +117,10 @@ final class ApiOperations {
                                 .json()),
                         "who",
                         "what",
-                        "since",
-                        "after",
-                        "limit"),
+                        "since"),
                 get("/zookeeper", (ask, client) -> json(tree.status())),
                 get("/zookeeper/node", (ask, client) -> json(tree.node(ask.treeAccess(), ask.text("path"))), "path"),
-                get(
+                paged(
                         "/zookeeper/children",
                         (ask, client) -> json(tree.children(
                                 ask.treeAccess(),
@@ -152,20 +129,12 @@ final class ApiOperations {
                                 ask.text("after"),
                                 ask.limit())),
                         "path",
-                        "prefix",
-                        "after",
-                        "limit"),
-                get(
-                        "/zookeeper/sessions",
-                        (ask, client) -> json(tree.sessions(ask.text("after"), ask.limit())),
-                        "after",
-                        "limit"),
-                get(
+                        "prefix"),
+                paged("/zookeeper/sessions", (ask, client) -> json(tree.sessions(ask.text("after"), ask.limit()))),
+                paged(
                         "/zookeeper/sessions/{session}",
                         (ask, client) ->
-                                json(tree.session(ask.treeAccess(), ask.name(), ask.text("after"), ask.limit())),
-                        "after",
-                        "limit"),
+                                json(tree.session(ask.treeAccess(), ask.name(), ask.text("after"), ask.limit()))),
                 post("/transactions/{tx}/resolve", ApiActions::resolve, ActionJson.ResolveRequest.class),
                 post("/incidents/{incident}/resume", ApiActions::resume, ActionJson.ResumeRequest.class),
                 post("/incidents/{incident}/restored", ApiActions::declareRestore, ActionJson.RestoreRequest.class),

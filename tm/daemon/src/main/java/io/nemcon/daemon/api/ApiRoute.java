@@ -25,7 +25,6 @@ import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
-import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -133,30 +131,11 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     }
 
     /**
-     * @param self the address of the node that everything is asked first
-     * @param reading whether that node is still reading its log, and answers nothing else
-     * @param nodes others that are shown while no leader says who the members are
      * @param changes in the ledger of this node
      * @param tree this node's replica of the ZooKeeper tree
      * @param timeout how long to wait for the leader's answer
      */
-    ApiRoute(
-            WireEndpoint self,
-            BooleanSupplier reading,
-            List<WireEndpoint> nodes,
-            WireSecurity security,
-            Changes changes,
-            TreeView tree,
-            Duration timeout) {
-        this(
-                new GroupStatus("", self, reading, nodes, changes.decisions(), List::of),
-                security,
-                changes,
-                tree,
-                timeout);
-    }
-
-    private ApiRoute(GroupStatus status, WireSecurity security, Changes changes, TreeView tree, Duration timeout) {
+    ApiRoute(GroupStatus status, WireSecurity security, Changes changes, TreeView tree, Duration timeout) {
         Host host = Host.real();
         this.status = status;
         this.group = new GroupAccess(host, status.self(), security, timeout, IDLE);

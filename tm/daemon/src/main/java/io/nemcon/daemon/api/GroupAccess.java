@@ -8,7 +8,6 @@ import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,7 @@ final class GroupAccess implements AutoCloseable {
     private final long idleNs;
     private final Host host;
     private final Host.Timer timer;
-    private final ReentrantLock lock = new ReentrantLock();
+
     private @Nullable GroupClient client;
     private int asking;
     private long askedNs;
@@ -57,45 +56,32 @@ final class GroupAccess implements AutoCloseable {
         }
     }
 
-    private GroupClient begin() throws IOException {
-        lock.lock();
-        try {
-            if (closed) {
-                throw new IOException("this node is shutting down");
-            }
-            if (client == null) {
-                client = new GroupClient(List.of(node), security, timeout);
-                timer.schedule(this::closeIfIdle, idleNs);
-            }
-            asking++;
-            return client;
-        } finally {
-            lock.unlock();
+    private synchronized GroupClient begin() throws IOException {
+        if (closed) {
+            throw new IOException("this node is shutting down");
         }
+        if (client == null) {
+            client = new GroupClient(List.of(node), security, timeout);
+            timer.schedule(this::closeIfIdle, idleNs);
+        }
+        asking++;
+        return client;
     }
 
-    private void end() {
-        lock.lock();
-        try {
-            asking--;
-            askedNs = host.nanoTime();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void end() {
+        asking--;
+        askedNs = host.nanoTime();
     }
 
     private void closeIfIdle() {
         GroupClient idle = null;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (asking == 0 && host.nanoTime() - askedNs >= idleNs) {
                 idle = client;
                 client = null;
             } else {
                 timer.schedule(this::closeIfIdle, idleNs);
             }
-        } finally {
-            lock.unlock();
         }
         if (idle != null) {
             idle.close();
@@ -105,13 +91,10 @@ final class GroupAccess implements AutoCloseable {
     @Override
     public void close() {
         GroupClient last;
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
             last = client;
             client = null;
-        } finally {
-            lock.unlock();
         }
         timer.close();
         if (last != null) {

@@ -38,11 +38,6 @@ final class GroupStatus {
     /** The members as they were last known. */
     private volatile List<WireEndpoint> known;
 
-    /** For a group without a name, whose decisions are not counted. */
-    GroupStatus(WireEndpoint self, BooleanSupplier reading, List<WireEndpoint> known) {
-        this("", self, reading, known, new DecisionCounts(), List::of);
-    }
-
     /**
      * @param reading whether this node is still reading its log, and answers nothing else
      * @param certificates this node's own warnings, which it can't ask itself for once its certificate has expired

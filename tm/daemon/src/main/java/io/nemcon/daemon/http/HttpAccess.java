@@ -48,10 +48,6 @@ public record HttpAccess(
         return password != null && Credential.SHARED.equals(found) ? null : found;
     }
 
-    public static HttpAccess withPassword(String password) {
-        return new HttpAccess(password, Set.of(), null);
-    }
-
     @Override
     public String toString() {
         return "HttpAccess[names=" + names + ", tls=" + (tls != null) + ", password="

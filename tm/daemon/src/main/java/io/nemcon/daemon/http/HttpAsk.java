@@ -15,11 +15,6 @@ import java.util.Map;
 public record HttpAsk(
         String method, String path, Map<String, String> query, byte[] body, String person, boolean mayOperate) {
 
-    /** Creates the request of a caller without the rights of an operator. */
-    public HttpAsk(String method, String path, Map<String, String> query, byte[] body, String person) {
-        this(method, path, query, body, person, false);
-    }
-
     public HttpAsk {
         query = Map.copyOf(query);
     }

@@ -27,11 +27,6 @@ public final class AgentMeters {
     private final OutboxMeters outboxes;
     private final Map<ResourceName, VitalSigns> latest = new ConcurrentHashMap<>();
 
-    /** For an agent that delivers no messages. */
-    AgentMeters(Supplier<List<VitalSigns>> vitals) {
-        this(vitals, List::of);
-    }
-
     /**
      * @param vitals the health of every resource, as the agent's last rounds found it; never blocks
      * @param outboxes likewise, the state of every outbox that it may deliver

@@ -6,7 +6,6 @@ import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Map;
 
 /** The page with all meters, in the text format of Prometheus. */
 final class MetricsRoute implements HttpRoute {
@@ -30,9 +29,8 @@ final class MetricsRoute implements HttpRoute {
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            HttpAnswer refusal = HttpAnswer.text(METHOD_NOT_ALLOWED, "/metrics allows only GET\n");
-            return new HttpAnswer(
-                    refusal.status(), refusal.type(), Map.of("Allow", "GET"), refusal.length(), refusal.body());
+            return HttpAnswer.text(METHOD_NOT_ALLOWED, "/metrics allows only GET\n")
+                    .withHeader("Allow", "GET");
         }
         refresh.run();
         ByteArrayOutputStream page = new ByteArrayOutputStream(BYTES);

@@ -7,6 +7,7 @@ import io.nemcon.daemon.http.HttpAsk;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Asks the API, and holds each answer against its description. */
@@ -43,7 +44,8 @@ final class ApiCaller {
                 ApiRoute.PREFIX + path,
                 Map.of(),
                 body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                person));
+                person,
+                false));
     }
 
     private Object ask(HttpAsk ask) throws Exception {
@@ -53,7 +55,7 @@ final class ApiCaller {
         String text = body.toString(StandardCharsets.UTF_8);
         status = answer.status();
         String path = ask.path().substring(ApiRoute.PREFIX.length());
-        ApiOperations.all(new GroupStatus(null, () -> false, null), null).stream()
+        ApiOperations.all(new GroupStatus("", null, () -> false, null, null, List::of), null).stream()
                 .filter(one -> one.method().equals(ask.method()) && one.matches(path))
                 .findFirst()
                 .ifPresent(operation -> assertThat(

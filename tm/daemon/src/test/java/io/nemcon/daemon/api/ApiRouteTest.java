@@ -54,7 +54,9 @@ class ApiRouteTest {
 
     private ApiRoute open(Duration timeout) {
         WireEndpoint self = WireEndpoint.parse(node.endpoint());
-        return new ApiRoute(self, () -> false, List.of(self), WireSecurity.none(), node.changes(), null, timeout);
+        GroupStatus status = new GroupStatus(
+                "", self, () -> false, List.of(self), node.changes().decisions(), List::of);
+        return new ApiRoute(status, WireSecurity.none(), node.changes(), null, timeout);
     }
 
     @AfterEach
@@ -71,8 +73,10 @@ class ApiRouteTest {
 
     @Test
     void theDescriptionNamesAllThatTheApiTakesAndNothingElse() {
-        Map<String, Set<String>> operations = ApiOperations.all(new GroupStatus(null, () -> false, null), null).stream()
-                .collect(Collectors.toMap(one -> one.method() + " " + one.path(), one -> Set.copyOf(one.fields())));
+        Map<String, Set<String>> operations =
+                ApiOperations.all(new GroupStatus("", null, () -> false, null, null, List::of), null).stream()
+                        .collect(Collectors.toMap(
+                                one -> one.method() + " " + one.path(), one -> Set.copyOf(one.fields())));
         operations.put("GET /events", Set.of());
         operations.putAll(Map.of("GET /session", Set.of(), "DELETE /session", Set.of()));
         operations.put("POST /session", Set.of("person", "password"));

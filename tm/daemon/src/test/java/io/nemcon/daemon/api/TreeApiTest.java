@@ -53,7 +53,9 @@ class TreeApiTest {
         node = new TmServer(
                 NodeConfig.read(null, Map.of(), List.of("node.listen=" + self, "data.folder=" + folder)), "test");
         TreeView view = new TreeView(node.tree(), () -> started, TIMEOUT);
-        api = new ApiRoute(self, () -> false, List.of(self), WireSecurity.none(), node.changes(), view, TIMEOUT);
+        GroupStatus status = new GroupStatus(
+                "", self, () -> false, List.of(self), node.changes().decisions(), List::of);
+        api = new ApiRoute(status, WireSecurity.none(), node.changes(), view, TIMEOUT);
         caller = new ApiCaller(api, "ann");
     }
 

@@ -24,7 +24,7 @@ class ConsoleRouteTest {
     private final ConsoleRoute route = new ConsoleRoute();
 
     private HttpAnswer ask(String method, String path) throws Exception {
-        return route.answer(new HttpAsk(method, path, Map.of(), new byte[0], ""));
+        return route.answer(new HttpAsk(method, path, Map.of(), new byte[0], "", false));
     }
 
     private String read(String path) throws Exception {

@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,7 @@ class HttpLoginTest {
     void open() throws Exception {
         port = new HttpPort(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                HttpAccess.withPassword("correct horse"),
+                new HttpAccess("correct horse", Set.of(), null),
                 Map.of("/who", ask -> HttpAnswer.text(200, ask.person()), "/livez", new HealthRoute(Map.of())));
         caller = new PortCaller(port);
     }

@@ -16,7 +16,7 @@ class AgentMetersTest {
     private static final ResourceName STOCK = new ResourceName("stock");
 
     private VitalSigns now = VitalSigns.notOpen(STOCK, "it does not answer");
-    private final HttpRoute page = new AgentMeters(() -> List.of(now)).route();
+    private final HttpRoute page = new AgentMeters(() -> List.of(now), List::of).route();
 
     @Test
     void aDatabaseIsThereBeforeItIsReachedAndItsCountersGoOn() throws Exception {

@@ -102,7 +102,7 @@ class NodeMetersTest {
 
     @Test
     void thePageCanOnlyBeRead() throws Exception {
-        assertThat(page.answer(new HttpAsk("POST", "/metrics", Map.of(), new byte[0], ""))
+        assertThat(page.answer(new HttpAsk("POST", "/metrics", Map.of(), new byte[0], "", false))
                         .status())
                 .isEqualTo(405);
     }

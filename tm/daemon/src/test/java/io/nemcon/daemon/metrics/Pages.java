@@ -15,7 +15,7 @@ final class Pages {
     private Pages() {}
 
     static String read(HttpRoute page) throws Exception {
-        HttpAnswer answer = page.answer(new HttpAsk("GET", "/metrics", Map.of(), new byte[0], ""));
+        HttpAnswer answer = page.answer(new HttpAsk("GET", "/metrics", Map.of(), new byte[0], "", false));
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.type()).startsWith("text/plain; version=0.0.4");
         ByteArrayOutputStream body = new ByteArrayOutputStream();

@@ -21,7 +21,7 @@ final class ConfigurationRisks {
             Environment environment,
             ConfigurableListableBeanFactory beans) {
         if (environment.containsProperty("nemcon.risks")
-                && properties.getRisks() == RiskPolicy.REFUSE
+                && properties.risks() == RiskPolicy.REFUSE
                 && nemcon.risks().policy() != RiskPolicy.REFUSE) {
             throw new UnsafeBeanException(
                     "nemcon.risks is refuse, but the application's own Nemcon bean only warns of risks.",

@@ -110,8 +110,8 @@ public class NemconAutoConfiguration {
     @Bean
     AbandonedLedgers nemconAbandonedLedgers(
             LedgerFolders folders, Recoverables recoverables, Nemcon nemcon, NemconProperties properties) {
-        AbandonedLedgers ledgers = new AbandonedLedgers(
-                folders, recoverables, nemcon, properties.getGroup() != null, properties.getFolder());
+        AbandonedLedgers ledgers =
+                new AbandonedLedgers(folders, recoverables, nemcon, properties.group() != null, properties.folder());
         recoverables.onAdded(ledgers::recoverAtStartup);
         return ledgers;
     }

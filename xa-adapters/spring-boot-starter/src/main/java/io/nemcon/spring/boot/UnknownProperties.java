@@ -176,7 +176,7 @@ final class UnknownProperties {
 
     private static void addPropertiesOf(Class<?> type, ConfigurationPropertyName prefix, List<Known> known) {
         for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
-            if (property.getWriteMethod() != null) {
+            if (isBindable(type, property)) {
                 Class<?> value = property.getPropertyType();
                 ConfigurationPropertyName name = prefix.append(DataObjectPropertyName.toDashedForm(property.getName()));
                 if (value == HikariConfig.class || value == DatabaseProperties.Liquibase.class) {
@@ -186,6 +186,11 @@ final class UnknownProperties {
                 }
             }
         }
+    }
+
+    /** Spring also describes the components of a record as properties, and the class of every object. */
+    private static boolean isBindable(Class<?> type, PropertyDescriptor property) {
+        return type.isRecord() ? !property.getName().equals("class") : property.getWriteMethod() != null;
     }
 
     /** Returns nothing if the application was packaged without the starter's metadata. */

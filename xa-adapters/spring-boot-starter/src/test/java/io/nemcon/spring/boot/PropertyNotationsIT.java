@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -167,7 +166,7 @@ class PropertyNotationsIT {
     void aSettingWhoseKeyEndsWithANumberIsNoList() {
         Environment environment = environment(Notation.ARGUMENT.write(DATABASE + ".flyway.placeholders.shard.0", "eu"));
 
-        assertThat(DatabaseProperties.of(environment, DATABASE).getFlyway())
+        assertThat(DatabaseProperties.of(environment, DATABASE).flyway())
                 .containsExactly(entry("placeholders.shard.0", "eu"));
     }
 
@@ -219,8 +218,7 @@ class PropertyNotationsIT {
                     .filter(entry -> !entry.group(1).equals("nemcon.datasource"))
                     .forEach(entry -> all.add(ofMetadata(entry.group(1), load(entry.group(2)), entry.group(3))));
         }
-        Stream.of(BeanUtils.getPropertyDescriptors(DatabaseProperties.class))
-                .filter(property -> property.getWriteMethod() != null)
+        Stream.of(DatabaseProperties.class.getRecordComponents())
                 .map(property -> switch (property.getName()) {
                     case "hikari" -> "hikari.maximumPoolSize";
                     case "liquibase" -> "liquibase.changeLog";
@@ -228,7 +226,7 @@ class PropertyNotationsIT {
                 })
                 .forEach(path -> all.add(new Property(
                         DATABASE + "." + DataObjectPropertyName.toDashedForm(path),
-                        new BeanWrapperImpl(new DatabaseProperties()).getPropertyType(path),
+                        new BeanWrapperImpl(DatabaseProperties.of(environment(), DATABASE)).getPropertyType(path),
                         environment -> valueOf(DatabaseProperties.of(environment, DATABASE), path))));
         return all;
     }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nemcon.client.NemconConfig;
 import io.nemcon.spring.boot.UnknownProperties.Unknown;
+import io.nemcon.spring.boot.datasource.DatabaseProperties;
+import io.nemcon.xa.spi.AdapterSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -131,14 +134,34 @@ class UnknownPropertiesTest {
 
     @Test
     void aValueThatIsOutOfRangeIsReportedWithItsProperty() {
-        NemconProperties properties = new NemconProperties();
-        properties.setInMemory(true);
-        properties.setSessionTtl(Duration.ofSeconds(3));
-        assertThat(properties.config("shop", () -> Path.of("unused")).sessionTtl())
+        assertThat(config(Map.of("in-memory", "true", "session-ttl", "3s")).sessionTtl())
                 .hasSeconds(3);
-
-        properties.setBranchesMax(0);
-        assertThatThrownBy(() -> properties.config("shop", () -> Path.of("unused")))
+        assertThatThrownBy(() -> config(Map.of("in-memory", "true", "branches-max", "0")))
                 .hasMessageStartingWith("nemcon.branches-max: ");
+    }
+
+    /** An annotation can't refer to a constant of type Duration, so the records repeat these values. */
+    @Test
+    void theDefaultsAreThoseOfTheClientAndOfTheDataSource() {
+        NemconProperties client = bind(Map.of());
+        DatabaseProperties database = DatabaseProperties.of(new StandardEnvironment(), "nemcon.datasource.orders");
+
+        assertThat(client.transactionTimeout()).isEqualTo(NemconConfig.TRANSACTION_TIMEOUT);
+        assertThat(client.closeTimeout()).isEqualTo(NemconConfig.CLOSE_TIMEOUT);
+        assertThat(client.requestTimeout()).isEqualTo(NemconConfig.REQUEST_TIMEOUT);
+        assertThat(client.sessionTtl()).isEqualTo(NemconConfig.SESSION_TTL);
+        assertThat(client.transactionsMax()).isEqualTo(NemconConfig.TRANSACTIONS_MAX);
+        assertThat(client.branchesMax()).isEqualTo(NemconConfig.BRANCHES_MAX);
+        assertThat(client.threadsMax()).isEqualTo(NemconConfig.THREADS_MAX);
+        assertThat(database.verifyTimeout()).isEqualTo(AdapterSettings.VERIFY_TIMEOUT);
+        assertThat(database.answerTimeout()).isEqualTo(AdapterSettings.ANSWER_TIMEOUT);
+    }
+
+    private static NemconConfig config(Map<String, String> properties) {
+        return bind(properties).config("shop", () -> Path.of("unused"));
+    }
+
+    private static NemconProperties bind(Map<String, String> properties) {
+        return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", NemconProperties.class);
     }
 }

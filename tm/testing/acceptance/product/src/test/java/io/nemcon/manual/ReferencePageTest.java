@@ -2,14 +2,11 @@ package io.nemcon.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nemcon.client.NemconConfig;
 import io.nemcon.demo.Launcher;
-import io.nemcon.xa.spi.AdapterSettings;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -193,49 +190,32 @@ class ReferencePageTest {
 
     private static Stream<Setting> springProperties() throws IOException {
         String database = source(STARTER, "spring.boot.datasource.DatabaseProperties");
-        int liquibase = database.indexOf("public static class Liquibase");
+        int liquibase = database.indexOf("* Liquibase settings of one database");
         String metadata = Files.readString(CHECKOUT.resolve(
                 STARTER + "/src/main/resources/META-INF/additional-spring-configuration-metadata.json"));
         String entry = "\"name\": \"(.*?)\".*?\"description\": \"(.*?)\"(?:,\\s*\"defaultValue\": (\\w+))?";
         return Stream.of(
-                        fields("nemcon.", source(STARTER, "spring.boot.NemconProperties")),
-                        fields("nemcon.datasource.NAME.", database.substring(0, liquibase)),
-                        fields("nemcon.datasource.NAME.liquibase.", database.substring(liquibase)),
-                        fields("nemcon.services.", source(STARTER, "spring.boot.services.ServicesProperties")),
-                        fields("nemcon.discovery.", source(STARTER, "spring.boot.cloud.DiscoveryProperties")),
-                        fields("nemcon.locks.", source(STARTER, "spring.boot.locking.LockProperties")),
+                        components("nemcon.", source(STARTER, "spring.boot.NemconProperties")),
+                        components("nemcon.datasource.NAME.", database.substring(0, liquibase)),
+                        components("nemcon.datasource.NAME.liquibase.", database.substring(liquibase)),
+                        components("nemcon.services.", source(STARTER, "spring.boot.services.ServicesProperties")),
+                        components("nemcon.discovery.", source(STARTER, "spring.boot.cloud.DiscoveryProperties")),
+                        components("nemcon.locks.", source(STARTER, "spring.boot.locking.LockProperties")),
                         find(entry, metadata).map(one -> setting(one.group(1), one.group(3), one.group(2))))
                 .flatMap(part -> part);
     }
 
-    private static Stream<Setting> fields(String prefix, String source) {
-        return find(COMMENT + "(?:@\\w+\\s*)?private ([^;=(]+) (\\w+)(?: = ([^;]+))?;", source)
-                .map(field -> setting(
-                        prefix + field.group(3).replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT),
-                        field.group(2).equals("boolean") && field.group(4) == null ? "false" : value(field.group(4)),
-                        text(field.group(1))));
-    }
-
-    /** Returns a field's initial value as it is written in a properties file, or null for an empty one. */
-    private static String value(String initializer) {
-        if (initializer == null || initializer.endsWith("()")) {
-            return null;
-        }
-        for (Class<?> type : List.of(NemconConfig.class, AdapterSettings.class)) {
-            if (initializer.startsWith(type.getSimpleName() + ".")) {
-                Object value = constant(type, initializer.substring(initializer.indexOf('.') + 1));
-                return value instanceof Duration duration ? duration.toSeconds() + "s" : value.toString();
-            }
-        }
-        if (initializer.startsWith("Duration.ofSeconds(")) {
-            return initializer.replaceAll("\\D", "") + "s";
-        }
-        assertThat(initializer)
-                .as("a default that is a literal or a value of an enum")
-                .doesNotContain("_");
-        return initializer.contains("\"")
-                ? initializer.split("\"")[1]
-                : initializer.substring(initializer.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    /** Returns the documented components of a record, each with the value of its annotation DefaultValue. */
+    private static Stream<Setting> components(String prefix, String source) {
+        String record = source.substring(0, source.indexOf(") {", source.indexOf("public record ")) + 1);
+        return find("@param (\\w+) (.*?)(?=\n\\s*\\*(?: @param|/))", record)
+                .map(parameter -> setting(
+                        prefix + parameter.group(1).replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT),
+                        find("@DefaultValue\\(\"([^\"]*)\"\\)\\s+\\S+ " + parameter.group(1) + "[,)]", record)
+                                .map(value -> value.group(1))
+                                .findFirst()
+                                .orElse(null),
+                        text(parameter.group(2))));
     }
 
     private static List<Setting> keys(String command) {

@@ -49,7 +49,7 @@ final class ActuatorHealth implements Supplier<Health> {
 
     ActuatorHealth(BeanFactory beans, DiscoveryProperties properties) {
         this.beans = beans;
-        this.ignored = List.copyOf(properties.getIgnoredHealthIndicators());
+        this.ignored = List.copyOf(properties.ignoredHealthIndicators());
     }
 
     /** Calls the indicators, and blocks for as long as they do. */

@@ -60,8 +60,8 @@ final class AutoRegistration
             ApplicationEventPublisher events) {
         this.registry = registry;
         this.registration = registration;
-        this.healthInterval = properties.getHealthInterval();
-        this.drainTime = properties.getDrainTime();
+        this.healthInterval = properties.healthInterval();
+        this.drainTime = properties.drainTime();
         this.healthCheck = healthCheck;
         this.events = events;
         if (healthInterval.toMillis() < 1) {

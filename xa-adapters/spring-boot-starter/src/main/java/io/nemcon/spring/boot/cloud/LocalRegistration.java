@@ -30,7 +30,7 @@ final class LocalRegistration implements Registration {
         this.properties = properties;
         this.environment = environment;
         this.host = SingletonSupplier.of(() -> findHost(properties, environment, network));
-        this.metadata = new ConcurrentHashMap<>(properties.getMetadata());
+        this.metadata = new ConcurrentHashMap<>(properties.metadata());
         String zone = environment.getProperty("spring.cloud.loadbalancer.zone");
         if (StringUtils.hasText(zone)) {
             metadata.putIfAbsent(WatchedService.ZONE, zone);
@@ -39,7 +39,7 @@ final class LocalRegistration implements Registration {
 
     private static String findHost(
             DiscoveryProperties properties, Environment environment, Supplier<InetUtils> network) {
-        String configured = properties.getHost();
+        String configured = properties.host();
         if (configured != null && !configured.isBlank()) {
             return configured;
         }
@@ -58,7 +58,7 @@ final class LocalRegistration implements Registration {
     void addManagementPort() {
         String port = environment.getProperty("local.management.port");
         boolean separate = port != null && !port.equals(environment.getProperty("local.server.port"));
-        if (separate && !properties.getMetadata().containsKey(MANAGEMENT_PORT)) {
+        if (separate && !properties.metadata().containsKey(MANAGEMENT_PORT)) {
             metadata.put(MANAGEMENT_PORT, port);
         }
     }
@@ -71,7 +71,7 @@ final class LocalRegistration implements Registration {
 
     @Override
     public String getInstanceId() {
-        String id = properties.getInstanceId();
+        String id = properties.instanceId();
         return id == null || id.isBlank() ? address().toString() : id;
     }
 
@@ -83,13 +83,13 @@ final class LocalRegistration implements Registration {
     /** Returns 0 if no port is configured and no web server has started. */
     @Override
     public int getPort() {
-        Integer port = properties.getPort();
+        Integer port = properties.port();
         return port != null ? port : Math.max(0, environment.getProperty("local.server.port", Integer.class, 0));
     }
 
     @Override
     public boolean isSecure() {
-        Boolean secure = properties.getSecure();
+        Boolean secure = properties.secure();
         if (secure != null) {
             return secure;
         }

@@ -99,10 +99,10 @@ public final class ConfiguredDatabases {
      */
     NemconDataSource open(String resource, String prefix) {
         DatabaseProperties wanted = propertiesOf(prefix);
-        if (wanted.getMode() == Mode.UNDO) {
+        if (wanted.mode() == Mode.UNDO) {
             return migrateAndOpen(resource, prefix, wanted);
         }
-        if (!wanted.getUndoTables().isEmpty()) {
+        if (!wanted.undoTables().isEmpty()) {
             throw new DatabaseRefusedException(
                     resource, prefix, new IllegalArgumentException("undo-tables needs " + prefix + ".mode=undo"));
         }
@@ -117,15 +117,15 @@ public final class ConfiguredDatabases {
      * migrations need the data source, so the tables are added to the undo log when those have run.
      */
     private NemconDataSource migrateAndOpen(String resource, String prefix, DatabaseProperties wanted) {
-        boolean bootMigrates = !wanted.getUndoTables().isEmpty()
+        boolean bootMigrates = !wanted.undoTables().isEmpty()
                 && bootMigrations.willMigrate(resource, prefix.equals(OnlyDatabase.PREFIX));
         try (HikariDataSource plain = migrationPool(resource, prefix, wanted)) {
-            GuardedTables tables = new GuardedTables(plain, wanted.getUndoTables());
+            GuardedTables tables = new GuardedTables(plain, wanted.undoTables());
             migrate(resource, wanted, plain, tables::makeWay);
             if (bootMigrates) {
                 installBase(tables);
                 bootMigrations.guard(
-                        resource, prefix, () -> migrationPool(resource, prefix, wanted), wanted.getUndoTables());
+                        resource, prefix, () -> migrationPool(resource, prefix, wanted), wanted.undoTables());
             } else {
                 tables.install();
             }
@@ -136,7 +136,7 @@ public final class ConfiguredDatabases {
     }
 
     private void migrate(String resource, DatabaseProperties wanted, DataSource database, Runnable beforeChange) {
-        migrations.run(resource, wanted.getFlyway(), wanted.getLiquibase().getChangeLog(), database, beforeChange);
+        migrations.run(resource, wanted.flyway(), wanted.liquibase().changeLog(), database, beforeChange);
     }
 
     private static void installBase(GuardedTables tables) throws SQLException {
@@ -175,7 +175,7 @@ public final class ConfiguredDatabases {
         HikariDataSource pool = new HikariDataSource();
         pool.setPoolName(name);
         configure(pool, prefix, wanted);
-        wanted.getProperties().forEach(pool::addDataSourceProperty);
+        wanted.properties().forEach(pool::addDataSourceProperty);
         return pool;
     }
 
@@ -264,9 +264,9 @@ public final class ConfiguredDatabases {
             DatabaseProperties wanted,
             Consumer<HikariConfig> settings,
             NemconDataSourceBuilder builder) {
-        Map<String, String> properties = new HashMap<>(wanted.getProperties());
-        if (wanted.getXaDataSource() != null) {
-            properties.put(ResourceAddress.DRIVER_CLASS, wanted.getXaDataSource());
+        Map<String, String> properties = new HashMap<>(wanted.properties());
+        if (wanted.xaDataSource() != null) {
+            properties.put(ResourceAddress.DRIVER_CLASS, wanted.xaDataSource());
         }
         HikariConfig pool = new HikariConfig();
         builder.pool(settings).pool(set -> set.copyStateTo(pool));
@@ -284,14 +284,14 @@ public final class ConfiguredDatabases {
                 properties.put(AdapterSettings.DISPOSABLE, "true");
             }
         }
-        Optional.ofNullable(wanted.getMode()).ifPresent(builder::mode);
+        Optional.ofNullable(wanted.mode()).ifPresent(builder::mode);
         builder.preferTwoPhase(why -> logLocalMode(resource, prefix, why));
         builder.onlyResource(isOnlyResource(resource))
-                .verifyTimeout(wanted.getVerifyTimeout())
-                .answerTimeout(wanted.getAnswerTimeout())
-                .onePhaseWitness(wanted.isOnePhaseWitness());
-        Optional.ofNullable(wanted.getServerTimeouts()).ifPresent(builder::serverTimeouts);
-        Optional.ofNullable(wanted.getWitnessSchema()).ifPresent(builder::witnessSchema);
+                .verifyTimeout(wanted.verifyTimeout())
+                .answerTimeout(wanted.answerTimeout())
+                .onePhaseWitness(wanted.onePhaseWitness());
+        Optional.ofNullable(wanted.serverTimeouts()).ifPresent(builder::serverTimeouts);
+        Optional.ofNullable(wanted.witnessSchema()).ifPresent(builder::witnessSchema);
         properties.forEach(builder::property);
         NemconDataSource database = build(resource, prefix, builder);
         recoverables.add(() -> DatabaseResourceAdapter.open(database));
@@ -304,10 +304,10 @@ public final class ConfiguredDatabases {
     /** Binds the properties onto the pool's settings, so that those without a property stay as they are. */
     private void configure(HikariConfig pool, String prefix, DatabaseProperties wanted) {
         Binder.get(environment).bind(prefix + ".hikari", Bindable.ofInstance(pool));
-        Optional.ofNullable(wanted.getUrl()).ifPresent(pool::setJdbcUrl);
-        Optional.ofNullable(wanted.getUsername()).ifPresent(pool::setUsername);
-        Optional.ofNullable(wanted.getPassword()).ifPresent(pool::setPassword);
-        Optional.ofNullable(wanted.getDriverClassName())
+        Optional.ofNullable(wanted.url()).ifPresent(pool::setJdbcUrl);
+        Optional.ofNullable(wanted.username()).ifPresent(pool::setUsername);
+        Optional.ofNullable(wanted.password()).ifPresent(pool::setPassword);
+        Optional.ofNullable(wanted.driverClassName())
                 .filter(StringUtils::hasText)
                 .ifPresent(pool::setDriverClassName);
         String url = pool.getJdbcUrl();

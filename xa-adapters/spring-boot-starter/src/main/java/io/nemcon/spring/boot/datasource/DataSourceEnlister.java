@@ -90,7 +90,7 @@ public final class DataSourceEnlister {
 
     private DataSource choose(DataSource source, String name) {
         DatabaseProperties wanted = databases.propertiesOf(databases.prefixOf(name));
-        if (!wanted.isEnlist()) {
+        if (!wanted.enlist()) {
             excluded.add(source);
             databases.listAsOutside(name);
             return source;
@@ -103,10 +103,10 @@ public final class DataSourceEnlister {
         }
         Router router = Router.of(source);
         if (router != null) {
-            return route(source, router, name, wanted.getRouting());
+            return route(source, router, name, wanted.routing());
         }
         try {
-            return isEnlisted(source) ? source : replace(source, name, wanted.getMode());
+            return isEnlisted(source) ? source : replace(source, name, wanted.mode());
         } catch (DatabaseRefusedException | SQLException refused) {
             throw new UnsafeBeanException(
                     "The data source '" + name + "' can't take part in transactions: " + refused.getMessage() + ".",

@@ -112,7 +112,7 @@ public final class OwnDataSources extends BeanWatcher implements Enlistments, Pr
     public boolean isExcluded(String name) {
         return !beans.getBean(ConfiguredDatabases.class)
                 .propertiesOf(NamedDatabases.prefixOf(name))
-                .isEnlist();
+                .enlist();
     }
 
     @Override

@@ -46,8 +46,8 @@ record OwnPools(ConfiguredDatabases databases) {
         boolean needsOwnConnections = adapter != null
                 && !adapter.worksOnApplicationPool(url)
                 && !(allowsLocalMode(prefix) && databases.isOnlyResource(resource) && hasOnlyLogin(login, wanted));
-        boolean hasSettingsForOwnPool = wanted.getXaDataSource() != null
-                || prefix.equals(OnlyDatabase.PREFIX) && !wanted.getProperties().isEmpty();
+        boolean hasSettingsForOwnPool = wanted.xaDataSource() != null
+                || prefix.equals(OnlyDatabase.PREFIX) && !wanted.properties().isEmpty();
         if (needsOwnConnections || hasSettingsForOwnPool) {
             return copy(pool, login, name, resource);
         }
@@ -71,8 +71,8 @@ record OwnPools(ConfiguredDatabases databases) {
     private static boolean hasOnlyLogin(HikariConfig login, DatabaseProperties wanted) {
         return ServerLists.of(Adapters.direct(login.getJdbcUrl())) == null
                 && login.getDataSourceProperties().isEmpty()
-                && wanted.getProperties().isEmpty()
-                && !wanted.isOnePhaseWitness();
+                && wanted.properties().isEmpty()
+                && !wanted.onePhaseWitness();
     }
 
     /** Druid decrypts its password when it starts. By default it waits for a connection without a limit. */
@@ -135,7 +135,7 @@ record OwnPools(ConfiguredDatabases databases) {
     }
 
     private boolean allowsLocalMode(String prefix) {
-        Mode wanted = databases.propertiesOf(prefix).getMode();
+        Mode wanted = databases.propertiesOf(prefix).mode();
         return wanted == null || wanted == Mode.LOCAL;
     }
 }

@@ -16,7 +16,7 @@ final class GroupRequirement {
         boolean hasGroup = properties.bind("nemcon.group", String[].class).orElse(new String[0]).length > 0;
         boolean inMemory = properties.bind("nemcon.in-memory", Boolean.class).orElse(false)
                 && !properties.bind("nemcon.folder", String.class).isBound();
-        if (locks.isRequireGroup() && !hasGroup && !inMemory) {
+        if (locks.requireGroup() && !hasGroup && !inMemory) {
             throw new UnsafeBeanException(
                     user + " needs distributed locks, but nemcon.group is not set. The locks of an embedded ledger do"
                             + " not exclude other instances of this application.",

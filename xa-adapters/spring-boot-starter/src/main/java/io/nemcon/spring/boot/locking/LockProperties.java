@@ -1,22 +1,13 @@
 package io.nemcon.spring.boot.locking;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/** Properties of distributed locks: {@code nemcon.locks.*}. */
+/**
+ * Properties of distributed locks: {@code nemcon.locks.*}.
+ *
+ * @param requireGroup Whether the lock annotation, ShedLock's provider and Spring Integration's registry need
+ *     nemcon.group. The locks of an embedded ledger do not exclude other instances of the application.
+ */
 @ConfigurationProperties("nemcon.locks")
-public class LockProperties {
-
-    /**
-     * Whether the lock annotation, ShedLock's provider and Spring Integration's registry need nemcon.group. The locks
-     * of an embedded ledger do not exclude other instances of the application.
-     */
-    private boolean requireGroup = true;
-
-    public boolean isRequireGroup() {
-        return requireGroup;
-    }
-
-    public void setRequireGroup(boolean requireGroup) {
-        this.requireGroup = requireGroup;
-    }
-}
+public record LockProperties(@DefaultValue("true") boolean requireGroup) {}

@@ -28,8 +28,8 @@ class CalledServicesConfiguration {
     @ConditionalOnMissingBean
     CalledServices nemconCalledServices(Nemcon nemcon, ServicesProperties properties) {
         try {
-            CalledServices called = CalledServices.named(nemcon, properties.getCalled());
-            if (properties.getCalled().isEmpty()) {
+            CalledServices called = CalledServices.named(nemcon, properties.called());
+            if (properties.called().isEmpty()) {
                 LOG.info("This service joins its callers' transactions, but passes them on to no other service, because"
                         + " nemcon.services.called is empty");
                 return called;

@@ -102,7 +102,7 @@ public class ServicesAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         JoinedCalls nemconJoinedCalls(Nemcon nemcon, ServicesProperties properties) {
-            return properties.getJoin() == Join.REQUIRED ? JoinedCalls.required(nemcon) : JoinedCalls.supported(nemcon);
+            return properties.join() == Join.REQUIRED ? JoinedCalls.required(nemcon) : JoinedCalls.supported(nemcon);
         }
 
         /** Is created with the other singletons, so before any server accepts calls. */
@@ -111,7 +111,7 @@ public class ServicesAutoConfiguration {
         SynchronizationOpener nemconSynchronizationOpener(
                 Nemcon nemcon, ServicesProperties properties, ListableBeanFactory beans) {
             SynchronizationOpener opener =
-                    properties.getPersistenceContext() == ServicesProperties.PersistenceContext.TRANSACTION
+                    properties.persistenceContext() == ServicesProperties.PersistenceContext.TRANSACTION
                             ? SynchronizationOpener.sharingEntityManagers(nemcon, beans)
                             : new SynchronizationOpener(nemcon);
             nemcon.propagation().addJoinListener(opener);
@@ -131,7 +131,7 @@ public class ServicesAutoConfiguration {
 
         @Bean
         JpaFlushCheck nemconJpaFlushCheck(ListableBeanFactory beans, ServicesProperties properties) {
-            return new JpaFlushCheck(beans, properties.getPersistenceContext());
+            return new JpaFlushCheck(beans, properties.persistenceContext());
         }
     }
 
@@ -147,10 +147,10 @@ public class ServicesAutoConfiguration {
         FilterRegistrationBean<TransactionFilter> nemconTransactionFilter(
                 Nemcon nemcon, ServicesProperties properties) {
             FilterRegistrationBean<TransactionFilter> filter = new FilterRegistrationBean<>(
-                    properties.getJoin() == Join.REQUIRED
+                    properties.join() == Join.REQUIRED
                             ? TransactionFilter.required(nemcon.propagation())
                             : TransactionFilter.supported(nemcon.propagation()));
-            filter.setUrlPatterns(properties.getJoinPaths());
+            filter.setUrlPatterns(properties.joinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.LOWEST_PRECEDENCE - 10);
             return filter;
@@ -159,7 +159,7 @@ public class ServicesAutoConfiguration {
         @Bean
         FilterRegistrationBean<UnlistedHeaders> nemconUnlistedHeaders(ServicesProperties properties) {
             FilterRegistrationBean<UnlistedHeaders> filter = new FilterRegistrationBean<>(new UnlistedHeaders());
-            filter.setUrlPatterns(properties.getJoinPaths());
+            filter.setUrlPatterns(properties.joinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
             return filter;
@@ -171,7 +171,7 @@ public class ServicesAutoConfiguration {
                 Nemcon nemcon, ServicesProperties properties) {
             FilterRegistrationBean<FailedCallsRollBack> filter =
                     new FilterRegistrationBean<>(new FailedCallsRollBack(nemcon));
-            filter.setUrlPatterns(properties.getJoinPaths());
+            filter.setUrlPatterns(properties.joinPaths());
             filter.setDispatcherTypes(DispatcherType.REQUEST);
             filter.setOrder(Ordered.LOWEST_PRECEDENCE - 9);
             return filter;

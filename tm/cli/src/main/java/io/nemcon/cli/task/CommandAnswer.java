@@ -1,16 +1,12 @@
-package io.nemcon.cli.login;
+package io.nemcon.cli.task;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Exit codes and output formats of the commands about one database: text for people, one JSON object for programs. */
+/** Exit codes and output formats of the commands: text for people, one JSON object for programs. */
 public final class CommandAnswer {
 
     public static final int DONE = 0;
@@ -25,11 +21,6 @@ public final class CommandAnswer {
         json
     }
 
-    /** Writes the fields of one object. */
-    public interface Fields {
-        void write(JsonGenerator json) throws IOException;
-    }
-
     private CommandAnswer() {}
 
     /** Prints a message to standard error, apart from the output that programs read. */
@@ -39,16 +30,6 @@ public final class CommandAnswer {
         PrintWriter err = spec.commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + message);
         err.flush();
-    }
-
-    public static String json(Fields fields) throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            fields.write(json);
-            json.writeEndObject();
-        }
-        return text.toString();
     }
 
     /** Whether the error means that the database can't be reached, or that the connection is lost. */

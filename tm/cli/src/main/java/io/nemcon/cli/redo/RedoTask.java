@@ -1,12 +1,13 @@
 package io.nemcon.cli.redo;
 
 import io.nemcon.agent.JdbcPasswords;
-import io.nemcon.cli.context.UserSettings;
-import io.nemcon.cli.login.CommandAnswer;
+import io.nemcon.cli.context.FormattedTask;
 import io.nemcon.cli.login.DatabaseLogin;
 import io.nemcon.cli.node.Moment;
+import io.nemcon.cli.task.CommandAnswer;
 import io.nemcon.core.id.Gtrid;
 import io.nemcon.xa.redo.Redo;
+import io.nemcon.xa.redo.file.ChangedBranch;
 import io.nemcon.xa.redo.file.RedoFiles;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
@@ -19,16 +20,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
-/** Options and error handling that the commands of {@code nemcon redo} share. */
-final class RedoOptions {
+/** Base of the commands of {@code nemcon redo}: their options and error handling. */
+abstract class RedoTask extends FormattedTask {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -52,35 +49,31 @@ final class RedoOptions {
     @Option(names = "--gtrid", paramLabel = "ID", description = "Only the transaction with this id.")
     private @Nullable String gtrid;
 
-    @Option(names = "--output", description = "Output format: ${COMPLETION-CANDIDATES} (NEMCON_OUTPUT; default table).")
-    private CommandAnswer.@Nullable Output output;
-
-    private boolean inJson;
-
-    @Spec(Spec.Target.MIXEE)
-    private @Nullable CommandSpec command;
-
-    /** The work of one command. Returns its exit code. */
-    interface Work {
-        int run(PrintWriter out) throws SQLException, IOException;
+    /** The fields of a branch that every command shows. */
+    public record BranchJson(String tx, String branch, String application, Instant at, long rows) {
+        BranchJson(ChangedBranch branch, long rows) {
+            this(
+                    branch.id().gtrid().toString(),
+                    branch.id().toString(),
+                    branch.application(),
+                    Instant.ofEpochMilli(branch.preparedAtMs()),
+                    rows);
+        }
     }
 
-    int run(Work work) {
-        CommandSpec spec = Objects.requireNonNull(command);
-        PrintWriter out = spec.commandLine().getOut();
+    /** Does the command's work. Returns the exit code. */
+    abstract int execute(PrintWriter out) throws SQLException, IOException;
+
+    @Override
+    protected final int run(PrintWriter out) {
         try {
-            inJson = UserSettings.isJson(output, spec);
-            return work.run(out);
+            return execute(out);
         } catch (SQLException e) {
             say(Connecting.describe(e));
             return CommandAnswer.FAILED;
         } catch (IOException e) {
             say(String.valueOf(e.getMessage()));
             return CommandAnswer.FAILED;
-        } catch (IllegalArgumentException bad) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(bad.getMessage()));
-        } finally {
-            out.flush();
         }
     }
 
@@ -118,14 +111,5 @@ final class RedoOptions {
             }
             throw e;
         }
-    }
-
-    boolean isJson() {
-        return inJson;
-    }
-
-    /** Prints a message to standard error, apart from the output that programs read. */
-    void say(String message) {
-        CommandAnswer.say(command, message);
     }
 }
