@@ -22,13 +22,12 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -140,10 +139,26 @@ class EnableNemconIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aSessionFactoryOfHibernateTakesPart(boolean knowsOfJta) throws Exception {
-        try (var context = open(Map.of("jta", knowsOfJta), NativeHibernate.class)) {
+    @Test
+    void aSessionFactoryWithoutJtaFailsTheCommit() throws Exception {
+        try (var context = open(Map.of("jta", false), NativeHibernate.class)) {
+            SessionFactory sessions = context.getBean(SessionFactory.class);
+            TransactionTemplate template = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+
+            assertThatThrownBy(() -> template.executeWithoutResult(_ -> {
+                        sessions.getCurrentSession().persist(new ItemOrdered(ITEM));
+                        new JdbcTemplate(context.getBean("stock", DataSource.class))
+                                .update("UPDATE item SET pieces = 0");
+                    }))
+                    .isInstanceOf(DataAccessException.class);
+
+            assertThat(databases.piecesCommitted()).isEqualTo(TwoDatabases.PIECES);
+        }
+    }
+
+    @Test
+    void aSessionFactoryOfHibernateTakesPart() throws Exception {
+        try (var context = open(Map.of("jta", true), NativeHibernate.class)) {
             SessionFactory sessions = context.getBean(SessionFactory.class);
             TransactionTemplate template = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
 
