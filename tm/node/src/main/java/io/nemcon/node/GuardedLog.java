@@ -11,12 +11,18 @@ record GuardedLog(ReplicatedLog log, Asked asked) implements ForwardingLog {
         this(log, new Asked(host));
     }
 
+    /** The crash tests stop a node here, and in {@link #confirmed}. */
+    @Override
+    public void propose(byte[] entry, long expectedTerm, ProposeCallback callback) {
+        log.propose(entry, expectedTerm, callback);
+    }
+
     @Override
     public void readIndex(ReadCallback callback) {
         log.readIndex(new ReadCallback() {
             @Override
             public void ready() {
-                asked.run(callback::ready);
+                confirmed(callback);
             }
 
             @Override
@@ -24,6 +30,10 @@ record GuardedLog(ReplicatedLog log, Asked asked) implements ForwardingLog {
                 callback.failed(why);
             }
         });
+    }
+
+    private void confirmed(ReadCallback callback) {
+        asked.run(callback::ready);
     }
 
     @Override
