@@ -1,6 +1,7 @@
 package io.nemcon.xa.h2;
 
 import io.nemcon.xa.h2.undo.GuardTrigger;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.undo.install.UndoSchema.Difference;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -126,30 +127,20 @@ final class H2Catalog {
                             tableType,
                             numbers.getOrDefault(schema + "." + name, 0),
                             columns(schema, name),
-                            queryRows(SELECT_PRIMARY_KEY, schema, name).stream()
-                                    .map(one -> one.get(0))
-                                    .toList()));
+                            List.copyOf(Queries.texts(connection, SELECT_PRIMARY_KEY, schema, name))));
         }
     }
 
-    private List<List<String>> queryRows(String query, String... parameters) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(query)) {
-            for (int i = 0; i < parameters.length; i++) {
-                select.setString(i + 1, parameters[i]);
-            }
-            List<List<String>> found = new ArrayList<>();
-            try (ResultSet rows = select.executeQuery()) {
-                int width = rows.getMetaData().getColumnCount();
-                while (rows.next()) {
-                    List<String> row = new ArrayList<>();
-                    for (int i = 1; i <= width; i++) {
-                        row.add(String.valueOf(rows.getString(i)));
-                    }
-                    found.add(row);
-                }
-            }
-            return found;
+    private List<List<String>> queryRows(String query, Object... parameters) throws SQLException {
+        return Queries.list(connection, query, H2Catalog::readRow, parameters);
+    }
+
+    private static List<String> readRow(ResultSet row) throws SQLException {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(String.valueOf(row.getString(i)));
         }
+        return values;
     }
 
     /** Whether the database can load the undo trigger's class. An H2 server has its own class path. */
@@ -218,11 +209,8 @@ final class H2Catalog {
     }
 
     boolean hasUndoTrigger(TableInfo table) throws SQLException {
-        return !queryRows(
-                        SELECT_TRIGGER,
-                        table.schema(),
-                        toCatalogCase(H2UndoScript.TRIGGER_PREFIX + table.guardNumber()))
-                .isEmpty();
+        String trigger = toCatalogCase(H2UndoScript.TRIGGER_PREFIX + table.guardNumber());
+        return Queries.finds(connection, SELECT_TRIGGER, table.schema(), trigger);
     }
 
     /** Returns the numbers of the tables that the undo log lists as guarded, but that have been dropped. */
@@ -238,11 +226,9 @@ final class H2Catalog {
 
     /** Returns the names of the undo log's SQL functions that are installed, in upper case. */
     List<String> installedFunctions() throws SQLException {
-        return queryRows(
-                        "SELECT UPPER(ROUTINE_NAME) FROM INFORMATION_SCHEMA.ROUTINES WHERE UPPER(ROUTINE_SCHEMA) = 'NEMCON'")
-                .stream()
-                .map(row -> row.get(0))
-                .toList();
+        return Queries.texts(
+                connection,
+                "SELECT UPPER(ROUTINE_NAME) FROM INFORMATION_SCHEMA.ROUTINES WHERE UPPER(ROUTINE_SCHEMA) = 'NEMCON'");
     }
 
     boolean isUndoLogInstalled() {

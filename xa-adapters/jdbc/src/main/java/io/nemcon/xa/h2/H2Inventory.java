@@ -5,6 +5,7 @@ import io.nemcon.xa.inventory.Catalog;
 import io.nemcon.xa.inventory.DatabaseObject;
 import io.nemcon.xa.inventory.Feature;
 import io.nemcon.xa.inventory.InventoryDialect;
+import io.nemcon.xa.inventory.InventoryDialect.Client;
 import io.nemcon.xa.inventory.Obstacle;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -95,7 +96,7 @@ public final class H2Inventory implements InventoryDialect {
     }
 
     private static String quoted(String name) {
-        return name.matches("[A-Z_][A-Z0-9_]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
+        return name.matches("[A-Z_][A-Z0-9_]*") ? name : H2Names.quoted(name);
     }
 
     @Override

@@ -15,13 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** The diagnostic probe with which {@code nemcon doctor} examines an H2 database. */
-final class H2Probe implements Examinee {
-
-    private final AdapterSettings settings;
-
-    H2Probe(AdapterSettings settings) {
-        this.settings = settings;
-    }
+record H2Probe(AdapterSettings settings) implements Examinee {
 
     @Override
     public CommitMode mode() {

@@ -1,6 +1,5 @@
 package io.nemcon.xa.h2;
 
-import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.NumberedPlace;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.core.id.BranchId;
@@ -9,10 +8,10 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
+import io.nemcon.xa.decision.DecisionTable;
 import io.nemcon.xa.decision.Door;
-import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.local.QualifiedTable;
-import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.recovery.DatabaseModeRecovery;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
 import java.sql.Connection;
@@ -27,12 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The recovery agent's access to an H2 database in two-phase mode. H2 does not report the age of a prepared branch, and
  * keeps no commit markers.
  */
-final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecovery {
+final class H2Recovery extends DatabaseModeRecovery<Connection> {
 
-    private final AdapterSettings settings;
     private final Door connections;
     private final H2PreparedBranches preparedBranches;
-    private final AgentsDecisions decisions;
 
     /** Whether the database identity that {@link #place} last returned included the random id. */
     private boolean databaseIdReported;
@@ -48,12 +45,7 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
     }
 
     H2Recovery(AdapterSettings settings, Door connections, H2PreparedBranches preparedBranches) {
-        super(settings.name());
-        this.decisions = new AgentsDecisions(
-                connection -> new QualifiedTable(connection, connection.getSchema()),
-                this::withConnection,
-                settings.verifyTimeout());
-        this.settings = settings;
+        super(settings, Mode.TWO_PHASE);
         this.connections = connections;
         this.preparedBranches = preparedBranches;
     }
@@ -94,23 +86,9 @@ final class H2Recovery extends DatabaseRecovery<Connection> implements ModeRecov
         return finish(branch, false);
     }
 
-    /**
-     * Returns the commit decisions in this database, which another application may use as its last resource in local
-     * mode.
-     */
     @Override
-    public DecisionRecords decisions() {
-        return decisions;
-    }
-
-    @Override
-    public Mode mode() {
-        return Mode.TWO_PHASE;
-    }
-
-    @Override
-    public AdapterSettings settings() {
-        return settings;
+    protected DecisionTable decisionTable(Connection connection) throws SQLException {
+        return new QualifiedTable(connection, connection.getSchema());
     }
 
     @Override

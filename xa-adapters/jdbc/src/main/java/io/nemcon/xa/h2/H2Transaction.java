@@ -11,13 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Identifies the current transaction of a session. This needs no query if H2 runs in this process. A server has to be
  * queried, and reports a transaction only after it has written something.
  */
-final class H2Transaction {
-
-    private final JdbcConnection connection;
-
-    H2Transaction(JdbcConnection connection) {
-        this.connection = connection;
-    }
+record H2Transaction(JdbcConnection connection) {
 
     /** Whether H2 runs in this process, so that {@link #currentId} needs no query. */
     boolean isEmbedded() {

@@ -1,6 +1,7 @@
 package io.nemcon.xa.handle;
 
 import io.nemcon.xa.spi.BranchHandle;
+import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.text.SqlText;
 import java.sql.CallableStatement;
 import java.sql.Connection;
@@ -28,7 +29,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     private volatile WorkGate gate;
     private volatile Connection target;
-    private final OpenStatements statements = new OpenStatements(this);
+    private final StatementSet openStatements = new StatementSet();
     private volatile boolean hasWritten;
     private volatile boolean closed;
 
@@ -70,7 +71,9 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     /** Called when a statement of this handle is closed on its own. */
     void forget(Statement statement) {
-        statements.forget(statement);
+        if (openStatements.remove(statement)) {
+            gate.earlyEnd().countStatements(-1);
+        }
     }
 
     // ---- ending, which only the transaction does
@@ -82,7 +85,10 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
         }
         closed = true;
         if (!gate.running().isSealed()) { // else they are closed with the branch
-            statements.closeAll();
+            for (Statement statement : openStatements.drain()) {
+                statement.close();
+                gate.earlyEnd().countStatements(-1);
+            }
         }
     }
 
@@ -203,7 +209,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
-        run(true, () -> {
+        run(() -> {
             gate.beforeSavepoint();
             target.rollback(savepoint);
         });
@@ -212,7 +218,7 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-        run(true, () -> {
+        run(() -> {
             gate.beforeSavepoint();
             target.releaseSavepoint(savepoint);
         });
@@ -220,25 +226,19 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
 
     @Override
     public void setSchema(String schema) throws SQLException {
-        run(true, () -> gate.setSchema(schema));
+        run(() -> gate.setSchema(schema));
     }
 
     @Override
     public void setCatalog(String catalog) throws SQLException {
-        run(true, () -> gate.setCatalog(catalog));
+        run(() -> gate.setCatalog(catalog));
     }
 
-    private interface Call {
-        void make() throws SQLException;
-    }
-
-    private void run(boolean onlyRead, Call call) throws SQLException {
+    /** Runs a call that changes the session or its savepoints, but no rows. */
+    private void run(DriverCalls.Command call) throws SQLException {
         requireUsable();
         gate.earlyEnd().keepConnection();
-        gate.run(onlyRead, () -> {
-            call.make();
-            return null;
-        });
+        gate.perform(true, call);
     }
 
     @Override
@@ -253,71 +253,70 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
     public DatabaseMetaData getMetaData() throws SQLException {
         DatabaseMetaData metaData = delegate().getMetaData();
         gate.earlyEnd().keepConnection();
-        return HandleProxies.metaData(this, metaData);
+        return new MetaDataProxy(this, metaData).newProxy(DatabaseMetaData.class);
     }
 
     // ---- statements
 
     @Override
     public Statement createStatement() throws SQLException {
-        return statements.plain(delegate().createStatement());
+        return plain(delegate().createStatement());
     }
 
     @Override
     public Statement createStatement(int type, int concurrency) throws SQLException {
-        return statements.plain(delegate().createStatement(type, concurrency));
+        return plain(delegate().createStatement(type, concurrency));
     }
 
     @Override
     public Statement createStatement(int type, int concurrency, int holdability) throws SQLException {
-        return statements.plain(delegate().createStatement(type, concurrency, holdability));
+        return plain(delegate().createStatement(type, concurrency, holdability));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql) throws SQLException {
-        return statements.prepared(accept(sql), prepare(() -> target.prepareStatement(sql)));
+        return prepared(sql, () -> target.prepareStatement(sql));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
-        return statements.prepared(accept(sql), prepare(() -> target.prepareStatement(sql, type, concurrency)));
+        return prepared(sql, () -> target.prepareStatement(sql, type, concurrency));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int type, int concurrency, int holdability)
             throws SQLException {
-        return statements.prepared(
-                accept(sql), prepare(() -> target.prepareStatement(sql, type, concurrency, holdability)));
+        return prepared(sql, () -> target.prepareStatement(sql, type, concurrency, holdability));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int autoGeneratedKeys) throws SQLException {
-        return statements.prepared(accept(sql), prepare(() -> target.prepareStatement(sql, autoGeneratedKeys)));
+        return prepared(sql, () -> target.prepareStatement(sql, autoGeneratedKeys));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int[] columnIndexes) throws SQLException {
-        return statements.prepared(accept(sql), prepare(() -> target.prepareStatement(sql, columnIndexes)));
+        return prepared(sql, () -> target.prepareStatement(sql, columnIndexes));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, String[] columnNames) throws SQLException {
-        return statements.prepared(accept(sql), prepare(() -> target.prepareStatement(sql, columnNames)));
+        return prepared(sql, () -> target.prepareStatement(sql, columnNames));
     }
 
     @Override
     public CallableStatement prepareCall(String sql) throws SQLException {
-        return statements.callable(accept(sql), prepare(() -> target.prepareCall(sql)));
+        return callable(sql, () -> target.prepareCall(sql));
     }
 
     @Override
     public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
-        return statements.callable(accept(sql), prepare(() -> target.prepareCall(sql, type, concurrency)));
+        return callable(sql, () -> target.prepareCall(sql, type, concurrency));
     }
 
     @Override
     public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability) throws SQLException {
-        return statements.callable(accept(sql), prepare(() -> target.prepareCall(sql, type, concurrency, holdability)));
+        return callable(sql, () -> target.prepareCall(sql, type, concurrency, holdability));
     }
 
     /** See {@link WorkGate#accept}. */
@@ -326,13 +325,37 @@ final class EnlistedConnection extends DelegatingConnection implements BranchHan
         return gate.accept(sql);
     }
 
-    private <S> S prepare(EnlistedStatement.Call<S> call) throws SQLException {
+    private Statement plain(Statement statement) {
+        return new EnlistedStatement<>(this, opened(statement), SqlText.NONE);
+    }
+
+    private PreparedStatement prepared(String sql, DriverCalls.Call<PreparedStatement> call) throws SQLException {
+        SqlText text = accept(sql);
+        return new EnlistedPreparedStatement(this, prepare(call), text);
+    }
+
+    private CallableStatement callable(String sql, DriverCalls.Call<CallableStatement> call) throws SQLException {
+        SqlText text = accept(sql);
+        CallableStatement statement = prepare(call);
+        EnlistedPreparedStatement prepared = new EnlistedPreparedStatement(this, statement, text);
+        CallableStatement proxy = new CallableProxy(this, statement, prepared).newProxy(CallableStatement.class);
+        prepared.standBehind(proxy);
+        return proxy;
+    }
+
+    private <S extends Statement> S prepare(DriverCalls.Call<S> call) throws SQLException {
         try {
-            return call.run();
+            return opened(call.run());
         } catch (SQLException e) {
             gate.session().onError(e);
             throw e;
         }
+    }
+
+    private <S extends Statement> S opened(S statement) {
+        openStatements.add(statement);
+        gate.earlyEnd().countStatements(1);
+        return statement;
     }
 
     @Override

@@ -213,9 +213,6 @@ final class EnlistedResultSet extends EnlistedWrapper<ResultSet>
 
     private void write(Action action) throws SQLException {
         handle.beforeWork(SqlText.NONE);
-        handle.gate().run(false, () -> {
-            action.run(target);
-            return null;
-        });
+        handle.gate().perform(false, () -> action.run(target));
     }
 }

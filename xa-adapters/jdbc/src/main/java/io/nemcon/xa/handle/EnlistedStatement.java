@@ -1,5 +1,6 @@
 package io.nemcon.xa.handle;
 
+import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,11 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A statement of a handle. Whatever runs SQL passes the gate. */
 class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implements DelegatedStatement {
-
-    /** A call of the driver that runs SQL. */
-    interface Call<R> {
-        R run() throws SQLException;
-    }
 
     /** The SQL that runs if a call has none: what was prepared, or a batch. */
     private SqlText kept;
@@ -184,7 +180,7 @@ class EnlistedStatement<S extends Statement> extends EnlistedWrapper<S> implemen
     }
 
     @SuppressWarnings("unchecked") // the gate returns what the call does
-    final <R> R run(SqlText text, Call<R> call) throws SQLException {
+    final <R> R run(SqlText text, DriverCalls.Call<R> call) throws SQLException {
         handle.beforeWork(text);
         return (R) Objects.requireNonNull(handle.gate().execute(target, text, call::run));
     }

@@ -3,11 +3,15 @@ package io.nemcon.xa.handle;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.sql.Wrapper;
 import org.jspecify.annotations.Nullable;
 
-/** Base of the proxies of a handle: identity, unwrapping, and calls that are forwarded while the handle is usable. */
+/**
+ * Base of the proxies for a handle's callable statements and metadata: identity, unwrapping, and forwarded calls. Other
+ * statements and result sets are classes, because applications call them so often that reflection would show.
+ */
 abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
 
     private static final Object[] NO_ARGUMENTS = {};
@@ -22,6 +26,10 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
 
     /** Answers a call of the JDBC interface. */
     abstract @Nullable Object answer(Object proxy, Method method, Object[] args) throws SQLException;
+
+    final T newProxy(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(HandleProxy.class.getClassLoader(), new Class<?>[] {type}, this));
+    }
 
     @Override
     public final @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws SQLException {
@@ -49,24 +57,18 @@ abstract class HandleProxy<T extends Wrapper> implements InvocationHandler {
         try {
             return method.invoke(receiver, args);
         } catch (InvocationTargetException thrown) {
-            throw asSqlException(method, thrown.getCause());
+            switch (thrown.getCause()) {
+                case SQLException known -> throw known;
+                case RuntimeException unchecked -> throw unchecked;
+                case Error error -> throw error;
+                case null, default ->
+                    throw new SQLException(
+                            "the driver threw a checked exception other than SQLException in " + method.getName(),
+                            thrown.getCause());
+            }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(
                     "internal error: a method of a public interface is not accessible: " + method, e);
         }
-    }
-
-    private static SQLException asSqlException(Method method, @Nullable Throwable cause) {
-        if (cause instanceof SQLException known) {
-            return known;
-        }
-        if (cause instanceof RuntimeException unchecked) {
-            throw unchecked;
-        }
-        if (cause instanceof Error error) {
-            throw error;
-        }
-        return new SQLException(
-                "the driver threw a checked exception other than SQLException in " + method.getName(), cause);
     }
 }

@@ -3,12 +3,11 @@ package io.nemcon.xa.handle;
 import io.nemcon.client.branch.BranchSettings;
 import io.nemcon.client.branch.Enlister.BranchContext;
 import io.nemcon.core.id.BranchId;
+import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,9 +110,7 @@ final class ReadOnlyMethods {
     private void beginSubtransaction(Connection connection) throws SQLException {
         writable = connection.setSavepoint();
         context.atEndOfMethod(id, () -> onEndOfMethod(connection));
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET TRANSACTION READ ONLY");
-        }
+        Queries.execute(connection, "SET TRANSACTION READ ONLY");
     }
 
     /**
@@ -132,10 +129,7 @@ final class ReadOnlyMethods {
             return; // The branch has been rolled back, or has ended early because it has written nothing.
         }
         try {
-            gate.run(true, () -> {
-                endReadOnly(connection);
-                return null;
-            });
+            gate.perform(true, () -> endReadOnly(connection));
         } catch (SQLException failed) {
             context.setRollbackOnly("the read-only mode of a method could not be ended", failed);
         }
@@ -151,14 +145,9 @@ final class ReadOnlyMethods {
     }
 
     private static long countWrites(Connection connection) throws SQLException {
-        long writes = 0;
-        try (Statement statement = connection.createStatement();
-                ResultSet counts = statement.executeQuery(WRITES)) {
-            while (counts.next()) {
-                writes += counts.getLong(2);
-            }
-        }
-        return writes;
+        return Queries.list(connection, WRITES, row -> row.getLong(2)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     private static void refuseVisibleWrites(SqlText text) throws SQLException {

@@ -29,10 +29,10 @@ public final class WatchedConnections {
         Object run(Connection handle) throws SQLException;
     }
 
-    private final ResourceName resource;
-    private final Enlister enlister;
-    private final Guard guard;
-    private final Consumer<SqlText> schemaChanges;
+    final ResourceName resource;
+    final Enlister enlister;
+    final Guard guard;
+    final Consumer<SqlText> schemaChanges;
 
     /** Null until the first statement runs. */
     private volatile @Nullable SqlDialect dialect;
@@ -47,12 +47,11 @@ public final class WatchedConnections {
 
     /** Returns the connection for the application. */
     public Connection watch(Connection connection, KeptTimeouts timeouts) {
-        return WatchedObject.connection(
-                connection,
-                new WatchedSession(connection, resource.value(), enlister, guard, this::read, schemaChanges, timeouts));
+        return WatchedObject.connection(connection, new WatchedSession(this, connection, timeouts));
     }
 
-    private SqlText read(String sql, Connection connection) throws SQLException {
+    /** See {@link SqlDialect#read}. */
+    SqlText read(String sql, Connection connection) throws SQLException {
         SqlDialect known = dialect;
         if (known == null) {
             known = SqlDialect.of(connection);

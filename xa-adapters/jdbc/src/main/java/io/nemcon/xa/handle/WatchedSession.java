@@ -3,7 +3,6 @@ package io.nemcon.xa.handle;
 import io.nemcon.client.branch.Enlister;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.xa.handle.WatchedConnections.Guard;
 import io.nemcon.xa.text.SqlText;
 import io.nemcon.xa.text.Tokens;
 import java.sql.BatchUpdateException;
@@ -14,42 +13,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of one {@linkplain WatchedConnections watched connection}. As thread-safe as that is. */
 final class WatchedSession {
 
-    /** See {@link io.nemcon.xa.text.SqlDialect#read}. */
-    interface Reader {
-        SqlText read(String sql, Connection connection) throws SQLException;
-    }
-
+    private final WatchedConnections source;
     private final Connection connection;
-    private final String resource;
-    private final Enlister enlister;
-    private final Guard guard;
-    private final Reader reader;
-    private final Consumer<SqlText> schemaChanges;
     private final KeptTimeouts timeouts;
 
     private boolean begunBySql;
     private boolean autoCommitOffBySql;
 
-    WatchedSession(
-            Connection connection,
-            String resource,
-            Enlister enlister,
-            Guard guard,
-            Reader reader,
-            Consumer<SqlText> schemaChanges,
-            KeptTimeouts timeouts) {
+    WatchedSession(WatchedConnections source, Connection connection, KeptTimeouts timeouts) {
+        this.source = source;
         this.connection = connection;
-        this.resource = resource;
-        this.enlister = enlister;
-        this.guard = guard;
-        this.reader = reader;
-        this.schemaChanges = schemaChanges;
         this.timeouts = timeouts;
     }
 
@@ -70,7 +48,7 @@ final class WatchedSession {
         List<SqlText> texts = new ArrayList<>(sqls.size());
         SqlText change = null;
         for (String sql : sqls) {
-            SqlText text = sql.isEmpty() ? SqlText.NONE : reader.read(sql, connection);
+            SqlText text = sql.isEmpty() ? SqlText.NONE : source.read(sql, connection);
             change = change == null && text.changesRows() ? text : change;
             texts.add(text);
             for (SqlText part : text.statements()) {
@@ -94,6 +72,8 @@ final class WatchedSession {
 
     private @Nullable Object write(Statement statement, List<SqlText> texts, SqlText change, WorkGate.Work call)
             throws SQLException {
+        Enlister enlister = source.enlister;
+        String resource = source.resource.value();
         enlister.beforeUnenlistedWrite(resource);
         String lock = enlister.lockThatNeedsGuard();
         if (lock == null || texts.stream().allMatch(WatchedSession::changesSchema)) {
@@ -124,7 +104,7 @@ final class WatchedSession {
     private @Nullable Object runGuarded(Statement statement, List<SqlText> texts, SqlText change, WorkGate.Work call)
             throws SQLException {
         try {
-            return guard.run(connection, handle -> {
+            return source.guard.run(connection, handle -> {
                 WorkGate gate = ((EnlistedConnection) handle).gate();
                 for (SqlText text : texts) {
                     if (!text.isEmpty()) {
@@ -150,7 +130,7 @@ final class WatchedSession {
 
     private void afterStatement(SqlText statement) {
         if (statement.isDefinition()) {
-            schemaChanges.accept(statement);
+            source.schemaChanges.accept(statement);
         } else if (statement.beginsWith("set")) {
             noteAutoCommit(statement.tokens());
         } else {

@@ -6,6 +6,7 @@ import io.nemcon.client.branch.JdbcBranch;
 import io.nemcon.client.internal.OwnStatements;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.Vote;
+import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.text.SqlText;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -101,10 +102,7 @@ public final class WorkGate {
             return;
         }
         try {
-            run(true, () -> {
-                wanted.applyIfDue();
-                return null;
-            });
+            perform(true, wanted::applyIfDue);
         } catch (SQLException failed) {
             setRollbackOnly("its database could not be told to end it if this process falls silent", failed);
         }
@@ -300,6 +298,14 @@ public final class WorkGate {
     @Nullable
     Object run(boolean onlyRead, Work work) throws SQLException {
         return run(onlyRead ? SqlText.READ : SqlText.NONE, work);
+    }
+
+    /** Like {@link #run(boolean, Work)}, without a result. */
+    void perform(boolean onlyRead, DriverCalls.Command work) throws SQLException {
+        run(onlyRead, () -> {
+            work.run();
+            return null;
+        });
     }
 
     private @Nullable Object run(SqlText text, Work work) throws SQLException {

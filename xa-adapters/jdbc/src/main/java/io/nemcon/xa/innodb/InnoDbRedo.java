@@ -3,6 +3,7 @@ package io.nemcon.xa.innodb;
 import io.nemcon.xa.innodb.connection.ServerKind;
 import io.nemcon.xa.innodb.undo.sql.BranchNumbers;
 import io.nemcon.xa.redo.RedoDialect;
+import io.nemcon.xa.redo.RedoDialect.ImageTable;
 import io.nemcon.xa.redo.TargetTable;
 import io.nemcon.xa.redo.TargetTable.IncompatibleTableException;
 import io.nemcon.xa.redo.file.ChangedTable;
@@ -23,7 +24,7 @@ import java.util.Set;
  * The redo log in MariaDB and MySQL. The undo log is in the same database as the tables. A table with a trigger of the
  * application is refused: the server can't turn triggers off, so it would do its work a second time.
  */
-final class InnoDbRedo implements RedoDialect {
+record InnoDbRedo(BranchNumbers numbers) implements RedoDialect {
 
     private static final Set<String> BYTES = Set.of(
             "binary",
@@ -53,12 +54,6 @@ final class InnoDbRedo implements RedoDialect {
     private static final String IMAGE_COLUMNS =
             "select if(column_comment = '', substring(column_name, 5), column_comment), substring(column_name, 5)"
                     + " from information_schema.columns where table_schema = database() and table_name = ? and column_name like 'old\\_%'";
-
-    private final BranchNumbers numbers;
-
-    InnoDbRedo(BranchNumbers numbers) {
-        this.numbers = numbers;
-    }
 
     @Override
     public RedoDialect forServer(Connection connection) throws SQLException {

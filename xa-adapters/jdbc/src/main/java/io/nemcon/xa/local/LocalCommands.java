@@ -1,6 +1,5 @@
 package io.nemcon.xa.local;
 
-import io.nemcon.agent.internal.DriverConnections;
 import io.nemcon.core.id.BranchId;
 import io.nemcon.core.protocol.DecidedBranch;
 import io.nemcon.core.protocol.Witness;
@@ -10,13 +9,11 @@ import io.nemcon.xa.decision.SharedConnection;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
 import io.nemcon.xa.engine.LastResourcePort;
-import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.local.ServerSessions.Session;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Adapters;
 import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -24,7 +21,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,16 +29,10 @@ import org.slf4j.LoggerFactory;
  * A branch that is a local transaction and no more. If the commit that decides the transaction is not answered, the
  * decision's row tells the outcome. A one-phase commit leaves no row, and its outcome stays unknown.
  */
-final class LocalCommands implements BranchCommands, LastResourcePort {
+final class LocalCommands extends GenericCommands<Connection, WatchedLocalWork> implements LastResourcePort {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalCommands.class);
-    private static final Executor HERE = Runnable::run;
 
-    private final BranchId id;
-    private final AdapterSettings settings;
-    private final Connection connection;
-    private final WorkGate gate;
-    private final WatchedLocalWork work;
     private final SharedConnection other;
     private final LastResourceDecision decision;
 
@@ -55,9 +45,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     /** Whether the commit failed with an error that does not rule out a commit. */
     private boolean commitUnclear;
 
-    private boolean answersLimited;
-    private int networkTimeoutBefore = -1;
-
     LocalCommands(
             BranchId id,
             AdapterSettings settings,
@@ -67,13 +54,9 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
             SharedConnection other,
             LastResourceDecision decision,
             @Nullable Session session) {
+        super(id, settings, connection, gate, work);
         this.session = session;
 
-        this.id = id;
-        this.settings = settings;
-        this.connection = connection;
-        this.gate = gate;
-        this.work = work;
         this.other = other;
         this.decision = decision;
     }
@@ -81,11 +64,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     @Override
     public LastResourcePort lastResource() {
         return this;
-    }
-
-    @Override
-    public ObservedWork work() {
-        return work;
     }
 
     /** Makes sure that the transaction to be committed is still the one that did the work. */
@@ -208,7 +186,7 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
     public void rollback() throws SQLException {
         if (gate.isConnectionClosed()) {
             // A rollback could silently undo another borrower's work, and some drivers refuse a close in a transaction.
-            DriverCalls.run(() -> connection.abort(HERE));
+            DriverCalls.run(() -> connection.abort(Runnable::run));
             throw new SQLException("the pool has closed the connection, or has taken it back", "08003");
         }
         limitAnswers();
@@ -268,39 +246,16 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
 
     // ---- the connection
 
-    private void limitAnswers() {
-        if (!answersLimited) {
-            answersLimited = true;
-            try {
-                int before = DriverConnections.unwrapFully(connection).getNetworkTimeout();
-                DriverConnections.unwrapFully(connection).setNetworkTimeout(HERE, (int)
-                        Math.min(settings.answerTimeout().toMillis(), Integer.MAX_VALUE));
-                networkTimeoutBefore = before;
-            } catch (SQLException unsupportedOrLost) {
-                gate.session().onError(unsupportedOrLost);
-            } catch (RuntimeException | AbstractMethodError notKnown) {
-                // the driver has no such timeout
-            }
-        }
+    @Override
+    protected void onLimitFailed(SQLException unsupportedOrLost) {
+        gate.session().onError(unsupportedOrLost);
     }
 
     @Override
-    public void cancel() throws SQLException {
-        gate.running().cancel();
-    }
-
-    @Override
-    public void reset() throws SQLException {
-        if (connection.isClosed()) {
-            throw new SQLException("the connection is closed", "08003");
-        }
+    protected void resetSession() throws SQLException {
         if (work.marker().wasMissing() || !work.partCommitted().isEmpty()) {
             throw new SQLException("its transaction ended early, so the state of its session is unknown", "25000");
         }
-        if (networkTimeoutBefore >= 0) {
-            DriverConnections.unwrapFully(connection).setNetworkTimeout(HERE, networkTimeoutBefore);
-        }
-        networkTimeoutBefore = -1;
     }
 
     /**
@@ -313,16 +268,6 @@ final class LocalCommands implements BranchCommands, LastResourcePort {
         } catch (SQLException broken) {
             return false;
         }
-    }
-
-    @Override
-    public String message(SQLException error) {
-        return String.valueOf(error.getMessage()).replace('\n', ' ') + " [SQLState " + error.getSQLState() + "]";
-    }
-
-    @Override
-    public String details() {
-        return work.firstFailure();
     }
 
     @Override

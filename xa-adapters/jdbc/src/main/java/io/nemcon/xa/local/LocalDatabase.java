@@ -81,29 +81,24 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     /** Whether the pool tests its connections with a query, which must not open a transaction. */
     private volatile boolean poolRunsQueries;
 
-    private LocalDatabase(
-            AdapterSettings settings,
-            SharedConnection connection,
-            DecisionTable table,
-            CommitRules rules,
-            Finding decidedBy,
-            @Nullable ServerSessions sessions,
-            @Nullable FailoverDialect failover,
-            @Nullable SnapshotMarkers snapshots,
-            String ownLimits) {
-        this.snapshots = snapshots;
-        this.sessions = sessions;
+    /** @param open the shared connection, over which the database is asked what it can do */
+    private LocalDatabase(AdapterSettings settings, SharedConnection connection, Connection open) throws SQLException {
+        DatabaseMetaData facts = open.getMetaData();
+        if (!facts.supportsTransactions()) {
+            throw new SQLException(facts.getDatabaseProductName() + " does not support transactions", "0A000");
+        }
+        LocalDialect dialect = LocalDialect.of(open);
+        this.settings = settings;
+        this.connection = connection;
+        this.table = dialect.decisionTable(open);
+        this.rules = dialect.commitRules(open);
+        this.decidedBy = checkDecisions(settings, dialect, table, open);
+        this.sessions = dialect.sessions(open);
+        this.failover = failoverOf(dialect, open);
+        this.snapshots = dialect.snapshotMarkers(connection);
+        this.limits = (LIMITS + " " + dialect.localLimits(settings.url())).strip();
         this.lockWaits =
                 sessions == null ? null : new DatabaseLockWaits(settings, settings::connect, sessions.lockWaits());
-        this.failover = failover;
-        this.limits = (LIMITS + " " + ownLimits).strip();
-
-        this.decidedBy = decidedBy;
-        this.settings = settings;
-
-        this.connection = connection;
-        this.table = table;
-        this.rules = rules;
         this.servers =
                 new RepeatedChecks(settings, Set.of(RiskKind.SEVERAL_SERVERS), () -> WritableServers.check(settings));
         this.decisions = new Decisions(settings, table, connection, true);
@@ -117,24 +112,7 @@ public final class LocalDatabase implements AdaptedDatabase, CommitMarkers.Owner
     public static LocalDatabase open(AdapterSettings settings) throws SQLException {
         SharedConnection shared = new SharedConnection(settings::connect, settings.verifyTimeout());
         try {
-            LocalDatabase database = shared.run(connection -> {
-                DatabaseMetaData facts = connection.getMetaData();
-                if (!facts.supportsTransactions()) {
-                    throw new SQLException(facts.getDatabaseProductName() + " does not support transactions", "0A000");
-                }
-                LocalDialect dialect = LocalDialect.of(connection);
-                DecisionTable table = dialect.decisionTable(connection);
-                return new LocalDatabase(
-                        settings,
-                        shared,
-                        table,
-                        dialect.commitRules(connection),
-                        checkDecisions(settings, dialect, table, connection),
-                        dialect.sessions(connection),
-                        failoverOf(dialect, connection),
-                        dialect.snapshotMarkers(shared),
-                        dialect.localLimits(settings.url()));
-            });
+            LocalDatabase database = shared.run(open -> new LocalDatabase(settings, shared, open));
             shared.release();
             DatabaseRisks risks = new DatabaseRisks(settings);
             if (risks.applies(RiskKind.SEVERAL_SERVERS)) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the work on a branch's connection by its SQL and its errors. That a branch has only read is a hint, which the
  * database has to confirm. Thread-safe.
  */
-public final class LocalWork implements WorkListener, ObservedWork {
+public sealed class LocalWork implements WorkListener, ObservedWork permits WatchedLocalWork {
 
     private static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "truncate", "rename", "grant", "revoke", "comment");
@@ -56,7 +56,7 @@ public final class LocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
-    public void starting(SqlText text) {
+    public void starting(SqlText text) throws SQLException {
         any = true;
         boolean reads = text.onlyReads() && (text.isEmpty() || text.isPlainRead());
         if (!reads) {
@@ -77,10 +77,10 @@ public final class LocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void failed(SQLException error) {
-        failed(error, rollsBack(error));
+        noteFailure(error, rollsBack(error));
     }
 
-    void failed(SQLException error, boolean rolledBack) {
+    final void noteFailure(SQLException error, boolean rolledBack) {
         any = true;
         if (firstFailure.isEmpty()) {
             firstFailure = "; a statement had failed before: " + error.getMessage();

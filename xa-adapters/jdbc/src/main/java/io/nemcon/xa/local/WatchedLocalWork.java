@@ -1,12 +1,9 @@
 package io.nemcon.xa.local;
 
 import io.nemcon.client.risk.RiskKind;
-import io.nemcon.xa.engine.ObservedWork;
 import io.nemcon.xa.handle.StatementRisks;
-import io.nemcon.xa.handle.WorkListener;
 import io.nemcon.xa.local.TransactionWatch.Effect;
 import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.text.SqlDialect;
 import io.nemcon.xa.text.SqlText;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -20,10 +17,7 @@ import org.jspecify.annotations.Nullable;
  * that are known to end the transaction, and detects the others by a {@link TransactionMarker}. After one of
  * the {@link ImplicitCommits} that are allowed, the transaction has only the guarantees of the driver. Thread-safe.
  */
-final class WatchedLocalWork implements WorkListener, ObservedWork {
-
-    /** Refuses nothing by itself. */
-    private final LocalWork work;
+final class WatchedLocalWork extends LocalWork {
 
     private final CommitRules rules;
     private final TransactionMarker marker;
@@ -41,7 +35,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     WatchedLocalWork(Connection connection, CommitRules rules, ImplicitCommits implicitCommits, StatementRisks risks)
             throws SQLException {
-        this.work = new LocalWork(rules.dialect(), false);
+        super(rules.dialect(), false);
         this.rules = rules;
         this.implicitCommits = implicitCommits;
         this.watch = rules.watch(connection);
@@ -71,7 +65,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
             DriverCalls.run(watch::requireCommittable);
             marker.release();
         } catch (SQLException e) {
-            work.failed(e, true);
+            noteFailure(e, true);
         }
     }
 
@@ -85,11 +79,6 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
-    public SqlDialect dialect() {
-        return rules.dialect();
-    }
-
-    @Override
     public void requireAllowed(SqlText statement) throws SQLException {
         if (rules.changesSchemaAndCommits(statement)
                 && implicitCommits.allow(statement.firstWord().toUpperCase(Locale.ROOT))) {
@@ -98,7 +87,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         }
         String command = rules.endingCommand(statement);
         if (!command.isEmpty()) {
-            throw LocalWork.refusal(command);
+            throw refusal(command);
         }
         watch.requireAllowed(statement);
         if (!implicitCommits.any()) {
@@ -111,7 +100,7 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void starting(SqlText text) throws SQLException {
-        work.starting(text);
+        super.starting(text);
         if (!implicitCommits.any()) {
             marker.starting(text);
             watch.starting(text);
@@ -128,13 +117,8 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
-    public void worked(boolean onlyRead) {
-        work.worked(onlyRead);
-    }
-
-    @Override
     public void unwrapped() {
-        work.unwrapped();
+        super.unwrapped();
         watch.unwrapped();
     }
 
@@ -155,9 +139,9 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
 
     @Override
     public void failed(SQLException error) {
-        boolean hadWork = work.any() || error instanceof BatchUpdateException;
+        boolean hadWork = any() || error instanceof BatchUpdateException;
         boolean rolledBack = rules.rollsBack(error);
-        work.failed(error, rolledBack);
+        noteFailure(error, rolledBack);
         marker.failed(rolledBack);
         watch.failed(error);
         if (trouble() == null && !losesSession(error) && !marker.noticesEnd() && !implicitCommits.any()) {
@@ -169,12 +153,12 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
         try {
             Effect effect = DriverCalls.answer(() -> watch.effectOf(error));
             if (effect == Effect.ROLLED_BACK) {
-                work.failed(error, true);
+                noteFailure(error, true);
             } else if (effect == Effect.UNKNOWN && hadWork && unproven == null) {
                 unproven = error;
             }
         } catch (SQLException unchecked) {
-            work.failed(unchecked, true);
+            noteFailure(unchecked, true);
         }
     }
 
@@ -214,28 +198,8 @@ final class WatchedLocalWork implements WorkListener, ObservedWork {
     }
 
     @Override
-    public boolean any() {
-        return work.any();
-    }
-
-    @Override
-    public boolean mayHaveWritten() {
-        return work.mayHaveWritten();
-    }
-
-    /** See {@link LocalWork#firstFailure}. */
-    String firstFailure() {
-        return work.firstFailure();
-    }
-
-    @Override
-    public @Nullable SQLException failure() {
-        return work.failure();
-    }
-
-    @Override
     public @Nullable String trouble() {
-        String trouble = work.trouble();
+        String trouble = super.trouble();
         return trouble != null ? trouble : endOrFailedCheck();
     }
 }

@@ -88,7 +88,7 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
     /** Whether a transaction has needed more than a commit, for example because it had a lock. */
     private volatile boolean hasCoordinated;
 
-    private final NewestCommit newestCommit = new NewestCommit();
+    final NewestCommit newestCommit = new NewestCommit();
 
     private PostgresDatabase(AdapterSettings settings, boolean preparable) {
         this.settings = settings;
@@ -312,26 +312,20 @@ final class PostgresDatabase implements AdaptedDatabase, ChangingServer, CommitM
             if (session.backend().equals(Backend.UNKNOWN)) {
                 gate.setWhenCoordinated(new CoordinatedSetting(() -> onCoordinated(session), Need.COORDINATION));
             }
-            return withLockWaits(
+            PostgresCommands commands = new PostgresCommands(
+                    id,
+                    settings,
                     session,
-                    new TwoPhaseBranch(
-                            id,
-                            settings,
-                            connection,
-                            gate,
-                            new PostgresCommands(
-                                    id,
-                                    settings,
-                                    session,
-                                    work,
-                                    unknownIdentity.isFound()
-                                            ? Timeline.OF_UNKNOWN_DATABASE
-                                            : new Timeline(timeline, timelinesTaken, positionsTaken, true),
-                                    decisions.newDecision(id.gtrid()),
-                                    preparable && !unknownIdentity.isFound(),
-                                    timelines.areTagsAllowed(),
-                                    newestCommitOn(timeline),
-                                    captured ? reports : null)));
+                    work,
+                    unknownIdentity.isFound()
+                            ? Timeline.OF_UNKNOWN_DATABASE
+                            : new Timeline(timeline, timelinesTaken, positionsTaken, true),
+                    decisions.newDecision(id.gtrid()),
+                    preparable && !unknownIdentity.isFound(),
+                    timelines.areTagsAllowed(),
+                    newestCommitOn(timeline),
+                    captured ? reports : null);
+            return withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));
         } catch (SQLException e) {
             connection.discard();
             throw e;

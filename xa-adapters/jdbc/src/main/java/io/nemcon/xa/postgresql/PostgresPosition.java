@@ -6,7 +6,7 @@ import java.sql.SQLException;
 /** Asks a PostgreSQL server which database it is, and whether it has lost commits of this process. */
 class PostgresPosition implements Position<SQLException> {
 
-    private final PostgresIdentity.Answers server;
+    final PostgresIdentity.Answers server;
     private final NewestCommit newestCommit;
 
     PostgresPosition(PostgresIdentity.Answers server, NewestCommit newestCommit) {

@@ -1,6 +1,5 @@
 package io.nemcon.xa.postgresql;
 
-import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.PreparedUse;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
@@ -10,12 +9,13 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
-import io.nemcon.xa.engine.DatabaseRecovery;
-import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.decision.DecisionTable;
+import io.nemcon.xa.recovery.DatabaseModeRecovery;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Mode;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +23,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A PostgreSQL database as its agent sees it.
  */
-final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implements ModeRecovery {
+final class PostgresRecovery extends DatabaseModeRecovery<PostgresInspection> {
 
-    private final AdapterSettings settings;
     private final LeftReports reports;
     private final UnknownIdentity unknownIdentity;
-    private final AgentsDecisions decisions;
+    private final DecisionTable decisionTable;
     /** The role whose branches this session could not end; empty if there was none. Agent thread only. */
     private String hinderingRole = "";
 
@@ -37,12 +36,10 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     }
 
     PostgresRecovery(AdapterSettings settings, UnknownIdentity unknownIdentity) {
-        super(settings.name());
+        super(settings, Mode.TWO_PHASE);
         this.unknownIdentity = unknownIdentity;
-        this.settings = settings;
         this.reports = new LeftReports(settings.url());
-        this.decisions = new AgentsDecisions(
-                new PostgresDecisionTable(unknownIdentity, settings), this::withConnection, settings.verifyTimeout());
+        this.decisionTable = new PostgresDecisionTable(unknownIdentity, settings);
     }
 
     @Override
@@ -117,18 +114,8 @@ final class PostgresRecovery extends DatabaseRecovery<PostgresInspection> implem
     }
 
     @Override
-    public DecisionRecords decisions() {
-        return decisions;
-    }
-
-    @Override
-    public Mode mode() {
-        return Mode.TWO_PHASE;
-    }
-
-    @Override
-    public AdapterSettings settings() {
-        return settings;
+    protected DecisionTable decisionTable(Connection connection) {
+        return decisionTable;
     }
 
     @Override

@@ -123,24 +123,10 @@ final class PostgresUndoDatabase
             PostgresWork work = new PostgresWork(session, settler::awaitPendingCommits);
             WorkGate gate = new WorkGate(id, connection.forApplication(), context, work);
             if (!captured) {
-                return plain.withLockWaits(
-                        session,
-                        new TwoPhaseBranch(
-                                id,
-                                settings,
-                                connection,
-                                gate,
-                                new PostgresCommands(
-                                        id,
-                                        settings,
-                                        session,
-                                        work,
-                                        Timeline.UNKNOWN,
-                                        decision,
-                                        false,
-                                        false,
-                                        plain.newestCommitOn(connection.connection()),
-                                        null)));
+                NewestCommit.OfBranch newest = plain.newestCommitOn(connection.connection());
+                PostgresCommands commands = new PostgresCommands(
+                        id, settings, session, work, Timeline.UNKNOWN, decision, false, false, newest, null);
+                return plain.withLockWaits(session, new TwoPhaseBranch(id, settings, connection, gate, commands));
             }
             UndoCommands commands = new UndoCommands(
                     id,
@@ -207,8 +193,7 @@ final class PostgresUndoDatabase
 
     @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
-        return new UndoPosition(
-                plain.whereaboutsOf(connection), question -> PostgresTimelines.ask(connection, question, 1)[0]);
+        return new UndoPosition(question -> PostgresTimelines.ask(connection, question, 1)[0], plain.newestCommit);
     }
 
     @Override

@@ -252,7 +252,7 @@ final class PostgresUndoLog implements UndoLog {
         PostgresIdentity.Answers server = question -> Queries.text(connection, question);
         hasOtherOid = false;
         // An agent commits no work of its own, so it has no newest commit to miss.
-        return new UndoPosition(new PostgresPosition(server, new NewestCommit()), server);
+        return new UndoPosition(server, new NewestCommit());
     }
 
     @Override

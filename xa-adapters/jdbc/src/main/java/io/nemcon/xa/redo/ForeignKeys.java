@@ -14,15 +14,7 @@ import java.util.Map;
  * Turns the foreign keys of a table into checks that the replay runs itself. The database's own checks are off during a
  * replay, because rows are written one by one in their original order.
  */
-final class ForeignKeys {
-
-    private final TargetTable table;
-    private final RedoDialect dialect;
-
-    private ForeignKeys(TargetTable table, RedoDialect dialect) {
-        this.table = table;
-        this.dialect = dialect;
-    }
+record ForeignKeys(TargetTable table, RedoDialect dialect) {
 
     /** A foreign key, with quoted names of its tables and columns. */
     private record ForeignKey(

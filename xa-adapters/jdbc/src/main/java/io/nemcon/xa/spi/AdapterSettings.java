@@ -219,50 +219,22 @@ public record AdapterSettings(
     public AdapterSettings withProperty(String key, String value) {
         Map<String, String> all = new HashMap<>(properties);
         all.put(key, value);
-        return new AdapterSettings(
-                name,
-                url,
-                user,
-                password,
-                all,
-                verifyTimeout,
-                answerTimeout,
-                onePhaseWitness,
-                login,
-                sideConnections,
-                risks);
+        return copy(url, all, sideConnections, risks);
     }
 
     /** A copy for a database that is reached through these connections. Its URL only describes it. */
     public AdapterSettings reachedThrough(SideConnections connections, String driverUrl) {
-        return new AdapterSettings(
-                name,
-                driverUrl,
-                user,
-                password,
-                properties,
-                verifyTimeout,
-                answerTimeout,
-                onePhaseWitness,
-                login,
-                connections,
-                risks);
+        return copy(driverUrl, properties, connections, risks);
     }
 
     /** A copy that reports to these risks. */
     public AdapterSettings withRisks(Risks ofClient) {
+        return copy(url, properties, sideConnections, ofClient);
+    }
+
+    private AdapterSettings copy(String at, Map<String, String> all, @Nullable SideConnections side, Risks to) {
         return new AdapterSettings(
-                name,
-                url,
-                user,
-                password,
-                properties,
-                verifyTimeout,
-                answerTimeout,
-                onePhaseWitness,
-                login,
-                sideConnections,
-                ofClient);
+                name, at, user, password, all, verifyTimeout, answerTimeout, onePhaseWitness, login, side, to);
     }
 
     /** Leaves out passwords and properties, which may hold secrets. */

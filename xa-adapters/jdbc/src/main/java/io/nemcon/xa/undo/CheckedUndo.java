@@ -9,19 +9,13 @@ import java.sql.SQLException;
  * Undoes branches, but refuses to undo a prepared branch while the undo log is damaged, because changes that were not
  * recorded would remain. Thread-safe.
  */
-final class CheckedUndo {
+record CheckedUndo(UndoLog undoLog) {
 
     /**
      * The SQLSTATE of an undo that is refused because the log is damaged. It has the same class as {@link
      * ChangedRowException#STATE}.
      */
     static final String DAMAGED_LOG_SQL_STATE = "NU002";
-
-    private final UndoLog undoLog;
-
-    CheckedUndo(UndoLog undoLog) {
-        this.undoLog = undoLog;
-    }
 
     /**
      * Checks the undo log, and then calls {@link UndoLog#undo}. Returns a final state only once the synchronous standby

@@ -1,6 +1,5 @@
 package io.nemcon.xa.undo;
 
-import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.agent.UndoUse;
@@ -13,9 +12,8 @@ import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
 import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.engine.UndoState;
-import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.recovery.DatabaseModeRecovery;
 import io.nemcon.xa.recovery.RecoveryDialect;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.redo.RedoShipping;
@@ -35,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The recovery agent's access to a database in undo mode. Branches that have committed locally and await their decision
  * appear as prepared.
  */
-public final class UndoRecovery extends DatabaseRecovery<Connection> implements ModeRecovery {
+public final class UndoRecovery extends DatabaseModeRecovery<Connection> {
 
     private static final int CLEANUP_BATCH_SIZE = 1_000;
 
@@ -45,13 +43,9 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     private static final long SLOW_DAMAGE_CHECK_THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long SLOW_DAMAGE_CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final AdapterSettings settings;
     private final UndoLog undoLog;
     private final CheckedUndo undo;
     private final LeftReports completionReporting;
-
-    /** The decisions that this database has recorded as a last resource. */
-    private final AgentsDecisions decisions;
 
     private @Nullable DecisionTable decisionTable;
 
@@ -68,16 +62,15 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     private long nextDamageCheckNanos = System.nanoTime();
 
     public UndoRecovery(AdapterSettings settings, UndoLog undoLog) {
-        super(settings.name());
-        this.settings = settings;
+        super(settings, Mode.UNDO);
         this.undoLog = undoLog;
         this.undo = new CheckedUndo(undoLog);
         this.completionReporting = new LeftReports(settings.url());
-        this.decisions = new AgentsDecisions(this::decisionTable, this::withConnection, settings.verifyTimeout());
     }
 
     /** MySQL shares its undo log with MariaDB, but not its decision table. */
-    private DecisionTable decisionTable(Connection open) throws SQLException {
+    @Override
+    protected DecisionTable decisionTable(Connection open) throws SQLException {
         if (decisionTable == null) {
             RecoveryDialect dialect = RecoveryDialect.of(open);
             DecisionTable ofLocalMode = dialect == null ? null : dialect.decisionTable(open);
@@ -124,7 +117,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     public String commit(Listed listed) throws ResourceUnreachableException {
         BranchId branch = listed.branch();
         return branch == null
-                ? foreignBranchMessage(listed)
+                ? foreign(listed)
                 : finishBranch(
                         branch,
                         open -> undoLog.commit(open, List.of(branch)) == 1
@@ -136,7 +129,7 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
     public String rollback(Listed listed) throws ResourceUnreachableException {
         BranchId branch = listed.branch();
         return branch == null
-                ? foreignBranchMessage(listed)
+                ? foreign(listed)
                 : finishBranch(branch, open -> describeUnexpectedState(undo.undo(open, branch), UndoState.UNDONE));
     }
 
@@ -164,10 +157,6 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
                             : ""));
         }
         return withConnection(open -> undoLog.undoSkippingConflicts(open, branch));
-    }
-
-    private static String foreignBranchMessage(Listed listed) {
-        return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
     }
 
     private static String describeUnexpectedState(UndoState actual, UndoState expected) {
@@ -311,21 +300,6 @@ public final class UndoRecovery extends DatabaseRecovery<Connection> implements 
             undoLog.deleteFinished(open, group, branches);
             return ACKNOWLEDGED;
         });
-    }
-
-    @Override
-    public DecisionRecords decisions() {
-        return decisions;
-    }
-
-    @Override
-    public Mode mode() {
-        return Mode.UNDO;
-    }
-
-    @Override
-    public AdapterSettings settings() {
-        return settings;
     }
 
     @Override

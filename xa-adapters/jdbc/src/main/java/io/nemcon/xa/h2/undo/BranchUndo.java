@@ -6,26 +6,15 @@ import java.util.List;
 import org.h2.engine.SessionLocal;
 import org.h2.result.Row;
 
-/** Undoes a branch atomically, in one local transaction. */
-final class BranchUndo {
+/**
+ * Undoes a branch atomically, in one local transaction.
+ *
+ * @param expectedImageCount the number of row images that the branch had when it was prepared
+ */
+record BranchUndo(SessionLocal session, DatabaseUndoState database, OpenBranch branch, int expectedImageCount) {
 
     /** The lock timeout is short, because the recovery agent has other branches to finish. */
     static final int LOCK_TIMEOUT_MS = 2_000;
-
-    private final SessionLocal session;
-    private final DatabaseUndoState database;
-    private final OpenBranch branch;
-    private final int expectedImageCount;
-
-    /**
-     * @param expectedImageCount the number of row images that the branch had when it was prepared
-     */
-    BranchUndo(SessionLocal session, DatabaseUndoState database, OpenBranch branch, int expectedImageCount) {
-        this.expectedImageCount = expectedImageCount;
-        this.session = session;
-        this.database = database;
-        this.branch = branch;
-    }
 
     /**
      * Restores the old rows. Commits if that succeeds, and otherwise rolls back.

@@ -2,6 +2,7 @@ package io.nemcon.xa.h2.undo;
 
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.h2.engine.SessionLocal;
 import org.h2.value.DataType;
 import org.h2.value.TypeInfo;
@@ -13,26 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Protects the rows of undecided branches. For each row change it takes guards for the session's own branch, and waits
  * for other branches that hold conflicting guards. It takes its guard before it checks for others, so that of two
  * concurrent branches at least one sees the other.
+ *
+ * @param ownBranch the session's branch, or null if the session is not part of a global transaction
  */
-final class RowGuard {
+record RowGuard(
+        SessionLocal session, GuardedTable table, @Nullable OpenBranch ownBranch, boolean checksConflicts) {
 
     private static final long POLL_INTERVAL_MS = 5;
-
-    private final SessionLocal session;
-    private final GuardedTable table;
-
-    /** The session's branch, or null if the session is not part of a global transaction. */
-    private final @Nullable OpenBranch ownBranch;
-
-    private final boolean checksConflicts;
-
-    private RowGuard(
-            SessionLocal session, GuardedTable table, @Nullable OpenBranch ownBranch, boolean checksConflicts) {
-        this.session = session;
-        this.table = table;
-        this.ownBranch = ownBranch;
-        this.checksConflicts = checksConflicts;
-    }
 
     /** Creates an instance for a row change in progress, which waits for conflicting branches. */
     RowGuard(SessionLocal session, GuardedTable table, @Nullable OpenBranch ownBranch) {
@@ -135,16 +123,14 @@ final class RowGuard {
         }
     }
 
-    /** Describes the guarded row. It is evaluated only if an error message is needed. */
-    private interface RowDescription {
-        String message();
-    }
-
     /**
      * Waits until no other branch holds a conflicting guard, for at most the session's lock timeout. Fails at once if
      * the other branch is being undone, because this session may hold a row lock that the undo needs.
+     *
+     * @param description of the guarded row, evaluated only if an error message is needed
      */
-    private void awaitNoConflict(KeyValueGuards guards, Value[] value, int conflictingModes, RowDescription description)
+    private void awaitNoConflict(
+            KeyValueGuards guards, Value[] value, int conflictingModes, Supplier<String> description)
             throws SQLException {
         OpenBranch holder = checksConflicts ? guards.findConflictingBranch(value, conflictingModes, ownBranch) : null;
         if (holder == null) {
@@ -154,14 +140,14 @@ final class RowGuard {
         long timeoutNanos = session.getLockTimeout() * 1_000_000L;
         while (holder != null) {
             if (holder.state() == OpenBranch.State.UNDOING || System.nanoTime() - startNanos >= timeoutNanos) {
-                throw UndoErrors.rowHeldByBranch(description.message(), holder);
+                throw UndoErrors.rowHeldByBranch(description.get(), holder);
             }
             session.checkCanceled();
             try {
                 holder.awaitFinishedOrUndoing(POLL_INTERVAL_MS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw UndoErrors.rowHeldByBranch(description.message(), holder);
+                throw UndoErrors.rowHeldByBranch(description.get(), holder);
             }
             holder = guards.findConflictingBranch(value, conflictingModes, ownBranch);
         }

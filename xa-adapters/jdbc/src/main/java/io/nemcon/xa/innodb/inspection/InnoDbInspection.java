@@ -24,7 +24,6 @@ import io.nemcon.xa.spi.SharedSession;
 import io.nemcon.xa.spi.SideConnections;
 import io.nemcon.xa.sql.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -261,13 +260,11 @@ public final class InnoDbInspection implements ServerAnswers, SharedSession.User
     private record Row(boolean there, @Nullable Long purgeWatermark) {}
 
     private Row row(WitnessTable table, BranchId branch) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(table.ask(branch))) {
-            row.next();
+        return Queries.single(connection, table.ask(branch), row -> {
             boolean there = row.getLong(1) > 0;
             long purgeWatermark = row.getLong(2);
             return new Row(there, row.wasNull() ? null : purgeWatermark);
-        }
+        });
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.nemcon.xa.innodb.twophase;
 
-import io.nemcon.agent.DecisionRecords;
 import io.nemcon.agent.ResourceUnreachableException;
 import io.nemcon.agent.Shipping;
 import io.nemcon.core.id.BranchId;
@@ -9,17 +8,14 @@ import io.nemcon.core.protocol.Witness;
 import io.nemcon.core.recovery.Listed;
 import io.nemcon.core.recovery.Testimony;
 import io.nemcon.xa.decision.AgentsDecisions;
-import io.nemcon.xa.decision.DecisionTable;
-import io.nemcon.xa.engine.DatabaseRecovery;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.connection.ServerRole;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
-import io.nemcon.xa.recovery.ModeRecovery;
+import io.nemcon.xa.recovery.DatabaseModeRecovery;
 import io.nemcon.xa.redo.RedoShipping;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
 import io.nemcon.xa.spi.Mode;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,24 +31,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The server lists the prepared branches of all its databases. Their bqual tells which of them are this resource's;
  * the others are reported and not touched.
  */
-public abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> implements ModeRecovery {
+public abstract class XaRecovery extends DatabaseModeRecovery<InnoDbInspection> {
 
-    private final AdapterSettings settings;
     private final InnoDbKeeping keeping;
-    private final AgentsDecisions decisions;
 
     /** When each branch was seen first, because the server does not tell its age. */
     private final Map<String, Long> seenSinceNanos = new HashMap<>();
 
     protected XaRecovery(AdapterSettings settings) {
-        super(settings.name());
-        this.settings = settings;
+        super(settings, Mode.TWO_PHASE);
         this.keeping = new InnoDbKeeping(settings);
-        this.decisions = new AgentsDecisions(this::decisionTable, this::withConnection, settings.verifyTimeout());
     }
-
-    /** Returns the table of an application that uses this database in local mode. */
-    protected abstract DecisionTable decisionTable(Connection connection) throws SQLException;
 
     /** Returns the branch's XID as the XA statements take it. */
     protected abstract String xid(BranchId branch);
@@ -104,10 +93,6 @@ public abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> impl
         }
     }
 
-    public static String foreign(Listed listed) {
-        return listed.text() + " was not created by Nemcon, so Nemcon does not commit or roll it back";
-    }
-
     /** Reads the prepared list once more, so that the order is always the same: list first, then commit marker. */
     @Override
     public final Testimony ask(BranchId branch, Witness witness) throws ResourceUnreachableException {
@@ -134,21 +119,6 @@ public abstract class XaRecovery extends DatabaseRecovery<InnoDbInspection> impl
     @Override
     public boolean tidy() throws ResourceUnreachableException {
         return ask(server -> keeping.tidy(server.connection()));
-    }
-
-    @Override
-    public final DecisionRecords decisions() {
-        return decisions;
-    }
-
-    @Override
-    public Mode mode() {
-        return Mode.TWO_PHASE;
-    }
-
-    @Override
-    public AdapterSettings settings() {
-        return settings;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.nemcon.xa.innodb.undo;
 
-import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
 import io.nemcon.client.branch.Enlister.BranchContext;
@@ -8,21 +7,15 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.innodb.check.InnoDbFacts;
-import io.nemcon.xa.innodb.check.InnoDbServerWatch;
 import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.Drivers;
-import io.nemcon.xa.innodb.connection.InnoDbPool;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.ReadOnlyHint;
 import io.nemcon.xa.innodb.connection.RowLogging;
 import io.nemcon.xa.innodb.connection.ServerKind;
+import io.nemcon.xa.innodb.database.InnoDbDatabase;
 import io.nemcon.xa.innodb.failover.InnoDbMarkers;
-import io.nemcon.xa.innodb.inspection.InnoDbInspection;
-import io.nemcon.xa.innodb.lockwait.InnoDbLockWaits;
-import io.nemcon.xa.innodb.tables.SnapshotCounter;
 import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.innodb.work.UncapturedWrites;
-import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
@@ -31,7 +24,6 @@ import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.undo.Settler;
 import io.nemcon.xa.undo.UndoCommands;
 import io.nemcon.xa.undo.UndoRecovery;
-import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -41,22 +33,15 @@ import org.jspecify.annotations.Nullable;
  * One MariaDB or MySQL database in undo mode: no XA is asked of it. As in two-phase mode, it never decides a
  * transaction by its own commit. Thread-safe.
  */
-public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
+public final class InnoDbUndoDatabase extends InnoDbDatabase {
 
     /** Phase two of many branches costs the server little more than that of one. */
     private static final Duration COMMITS_GATHER = Duration.ofMillis(10);
 
-    private final AdapterSettings settings;
-    private final boolean readsMayWrite;
     private final InnoDbUndoLog log;
     private final Settler settler;
     private final LogPlace place;
-    private final ConnectionOwners owners = new ConnectionOwners();
-    private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final VoteNumbers numbers;
-    private final DatabaseLockWaits lockWaits;
-    private final SnapshotCounter snapshots;
-    private final InnoDbServerWatch server;
     private final RowLogging rowLogging = new RowLogging();
 
     /**
@@ -75,12 +60,7 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
     private volatile boolean triggersLock;
 
     private InnoDbUndoDatabase(AdapterSettings settings, boolean readsMayWrite, boolean mySql) {
-        this.server = new InnoDbServerWatch(settings);
-        this.snapshots = InnoDbInspection.snapshotCounter(settings);
-        this.lockWaits = new DatabaseLockWaits(
-                settings, InnoDbInspection.connectionFactory(settings), new InnoDbLockWaits(mySql));
-        this.settings = settings;
-        this.readsMayWrite = readsMayWrite;
+        super(settings, readsMayWrite, mySql);
         this.log = new InnoDbUndoLog(settings);
         this.place = new LogPlace(InnoDbUndoLog.databaseOf(settings));
         this.settler = new Settler(settings, log, COMMITS_GATHER);
@@ -95,46 +75,40 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
     }
 
     @Override
-    public void configure(HikariConfig pool) {
-        InnoDbPool.configure(pool, settings);
-    }
-
-    @Override
     public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
         if (context.reliesOnLocks()) {
             settler.awaitPendingCommits();
         }
-        try {
-            server.beforeBranch();
-            Connection connection = Drivers.own(borrowed.connection(), settings.url());
-            rowLogging.prefer(connection);
-            InnoDbWork work = new InnoDbWork(
-                    readOnlyHint.isEnforced(context, borrowed),
-                    readsMayWrite,
-                    this::beforeDecidedRows,
-                    log.newTables(),
-                    new UncapturedWrites(connection, place.database(), log.checkedTables()));
-            Owner owner = owners.of(connection);
-            InnoDbUndoSession session = new InnoDbUndoSession(
-                    id,
-                    connection,
-                    owner,
-                    work,
-                    settings,
-                    place,
-                    numbers,
-                    log,
-                    () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
-            session.begin();
-            work.bindToSession(borrowed.connection());
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
-            return new TwoPhaseBranch(
-                            id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
-                    .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits) : null);
-        } catch (SQLException e) {
-            borrowed.discard();
-            throw e;
-        }
+        return super.begin(id, context, borrowed);
+    }
+
+    @Override
+    protected WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed)
+            throws SQLException {
+        Connection connection = Drivers.own(borrowed.connection(), settings.url());
+        rowLogging.prefer(connection);
+        InnoDbWork work = new InnoDbWork(
+                readOnlyHint.isEnforced(context, borrowed),
+                readsMayWrite,
+                this::beforeDecidedRows,
+                log.newTables(),
+                new UncapturedWrites(connection, place.database(), log.checkedTables()));
+        Owner owner = owners.of(connection);
+        InnoDbUndoSession session = new InnoDbUndoSession(
+                id,
+                connection,
+                owner,
+                work,
+                settings,
+                place,
+                numbers,
+                log,
+                () -> !showsDecidedRows && !isolatesSnapshots && !triggersLock);
+        session.begin();
+        work.bindToSession(borrowed.connection());
+        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
+        return new TwoPhaseBranch(id, settings, borrowed, gate, new UndoCommands(id, settings, session, log, settler))
+                .on(ConnectionOwners.isDirect(connection, owner) ? owner.seenBy(lockWaits()) : null);
     }
 
     private void beforeDecidedRows() {
@@ -201,11 +175,6 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
     }
 
     @Override
-    public DatabaseLockWaits lockWaits() {
-        return lockWaits;
-    }
-
-    @Override
     public CommitMarkers commitMarkers() {
         return InnoDbMarkers.ofUndoLog(log);
     }
@@ -225,9 +194,7 @@ public final class InnoDbUndoDatabase implements AdaptedDatabase, CommitMarkers.
 
     @Override
     public void close() {
-        server.close();
         settler.close();
-        lockWaits.close();
-        snapshots.close();
+        super.close();
     }
 }

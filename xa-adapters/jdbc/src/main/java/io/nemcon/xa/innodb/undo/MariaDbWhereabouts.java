@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Identifies the undo log of a MariaDB database, and reads the number that it has reached. Unknown on MySQL, where the
  * log was installed by an earlier release, and on a server that is read-only: that may be a replica, which lags behind.
  */
-final class MariaDbWhereabouts implements Position<SQLException> {
+record MariaDbWhereabouts(Connection connection, ReachedNumber reached) implements Position<SQLException> {
 
     private static final Pattern WORDS = Pattern.compile(
             "MariaDB database '(.*)'(?:, undo log [0-9a-f]+)? of (.*?)(?:, number [0-9]+)?", Pattern.DOTALL);
@@ -32,14 +32,6 @@ final class MariaDbWhereabouts implements Position<SQLException> {
     /** Part of each question, since a proxy may send the next one to another server. */
     private static final String WRITABLE = " FROM nemcon_redo WHERE CAST(@@read_only AS CHAR) IN ('0', 'OFF')"
             + " AND CAST(@@innodb_read_only AS CHAR) IN ('0', 'OFF')";
-
-    private final Connection connection;
-    private final ReachedNumber reached;
-
-    MariaDbWhereabouts(Connection connection, ReachedNumber reached) {
-        this.connection = connection;
-        this.reached = reached;
-    }
 
     /** Returns the highest number of a committed vote; null if that is unknown. */
     static @Nullable Long reached(Connection connection) throws SQLException {

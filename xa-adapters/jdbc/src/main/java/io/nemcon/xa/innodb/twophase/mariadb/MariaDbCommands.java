@@ -5,17 +5,13 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
-import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.engine.TwoPhasePort;
-import io.nemcon.xa.innodb.connection.InnoDbErrors;
 import io.nemcon.xa.innodb.inspection.Departures;
-import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.innodb.tables.CommitKind;
+import io.nemcon.xa.innodb.twophase.XaCommands;
 import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.redo.LeftReports;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.Trials;
-import io.nemcon.xa.twophase.BranchCommands;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A branch on one plain connection, from {@code XA START}, which its session has sent, to {@code XA COMMIT}.
  * A connection with a prepared branch answers as if it were sound and never is, so it stays with its branch.
  */
-final class MariaDbCommands implements BranchCommands, TwoPhasePort {
+final class MariaDbCommands extends XaCommands {
 
-    private final BranchId id;
-    private final AdapterSettings settings;
     private final MariaDbSession session;
-    private final InnoDbWork work;
     private final Departures departures;
     private final WitnessTableMaker tableMaker;
     private final boolean binaryLog;
@@ -53,19 +46,12 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
             WitnessTableMaker tableMaker,
             boolean binaryLog,
             @Nullable LeftReports reports) {
+        super("mariadb", id, settings, session.owner(), work);
         this.reports = reports;
         this.binaryLog = binaryLog;
-        this.id = id;
-        this.settings = settings;
         this.session = session;
-        this.work = work;
         this.departures = departures;
         this.tableMaker = tableMaker;
-    }
-
-    @Override
-    public TwoPhasePort twoPhase() {
-        return this;
     }
 
     @Override
@@ -75,23 +61,13 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
                 session.table(),
                 departures,
                 id,
-                session.owner(),
+                owner,
                 () -> new MariaDbInspector.OnePhaseCommit(kind, witnessed, sentNanos));
-    }
-
-    @Override
-    public ObservedWork work() {
-        return work;
     }
 
     @Override
     public Optional<String> obstacle() {
         return Optional.empty(); // the server itself says what is wrong when the branch is ended
-    }
-
-    @Override
-    public boolean canEndEarly() {
-        return true;
     }
 
     @Override
@@ -177,13 +153,6 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
-    public void cancel() throws SQLException {
-        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
-            server.cancel(session.owner());
-        }
-    }
-
-    @Override
     public void reset() throws SQLException {
         session.reset();
     }
@@ -191,21 +160,5 @@ final class MariaDbCommands implements BranchCommands, TwoPhasePort {
     @Override
     public boolean refused(SQLException error) {
         return session.refused(error);
-    }
-
-    @Override
-    public String message(SQLException error) {
-        return InnoDbErrors.message(error);
-    }
-
-    @Override
-    public String details() {
-        return work.firstFailure();
-    }
-
-    @Override
-    public String describe() {
-        return settings.name() + " (mariadb, " + id + ", connection "
-                + session.owner().connectionId() + ")";
     }
 }

@@ -1,6 +1,5 @@
 package io.nemcon.xa.innodb.twophase.mariadb;
 
-import com.zaxxer.hikari.HikariConfig;
 import io.nemcon.agent.PlacePosition;
 import io.nemcon.agent.Position;
 import io.nemcon.agent.RecoverableResource;
@@ -9,26 +8,18 @@ import io.nemcon.core.id.BranchId;
 import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.innodb.check.InnoDbFacts;
-import io.nemcon.xa.innodb.check.InnoDbServerWatch;
-import io.nemcon.xa.innodb.connection.ConnectionOwners;
-import io.nemcon.xa.innodb.connection.InnoDbPool;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.ReadOnlyHint;
+import io.nemcon.xa.innodb.database.InnoDbDatabase;
 import io.nemcon.xa.innodb.failover.InnoDbMarkers;
 import io.nemcon.xa.innodb.inspection.Departures;
-import io.nemcon.xa.innodb.inspection.InnoDbInspection;
-import io.nemcon.xa.innodb.lockwait.InnoDbLockWaits;
-import io.nemcon.xa.innodb.tables.SnapshotCounter;
 import io.nemcon.xa.innodb.tables.WitnessTable;
 import io.nemcon.xa.innodb.twophase.InnoDbKeeping;
 import io.nemcon.xa.innodb.work.InnoDbWork;
-import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.sql.Queries;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
-import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -37,35 +28,22 @@ import java.util.Objects;
  * A MariaDB database that was checked to be able to prepare. It never decides a transaction by its own commit: after a
  * restore or a failover, it could not be told from a database that never committed. Thread-safe.
  */
-public final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
+public final class MariaDbDatabase extends InnoDbDatabase {
 
-    private final AdapterSettings settings;
     private final WitnessTable table;
-    private final boolean readsMayWrite;
     private final Departures departures = new Departures();
     private final WitnessTableMaker tableMaker;
-    private final ConnectionOwners owners = new ConnectionOwners();
-    private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final InnoDbKeeping keeping;
-    private final DatabaseLockWaits lockWaits;
-    private final SnapshotCounter snapshots;
-    private final InnoDbServerWatch server;
 
     /** Why a branch could not write its witness; empty if it can, or can create the table for it. */
     private volatile String hindrance;
 
-    /** @param readsMayWrite whether views call stored functions, so that any SELECT may write */
     private MariaDbDatabase(AdapterSettings settings, WitnessTable table, boolean readsMayWrite, String hindrance) {
-        this.settings = settings;
+        super(settings, readsMayWrite, false);
         this.table = table;
-        this.readsMayWrite = readsMayWrite;
         this.hindrance = hindrance;
         this.tableMaker = new WitnessTableMaker(settings, table);
         this.keeping = new InnoDbKeeping(settings);
-        this.server = new InnoDbServerWatch(settings);
-        this.snapshots = InnoDbInspection.snapshotCounter(settings);
-        this.lockWaits = new DatabaseLockWaits(
-                settings, InnoDbInspection.connectionFactory(settings), new InnoDbLockWaits(false));
     }
 
     /** Checks that the server can take part in transactions. */
@@ -77,43 +55,33 @@ public final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Own
         return new MariaDbDatabase(settings, table, asked.readsMayWrite(), asked.hindrance());
     }
 
-    /** Sets up plain connections in auto-commit mode: XA START suspends that, and the end of the branch restores it. */
+    /** The connection is in auto-commit mode: XA START suspends that, and the end of the branch restores it. */
     @Override
-    public void configure(HikariConfig pool) {
-        InnoDbPool.configure(pool, settings);
-    }
-
-    @Override
-    public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
-        try {
-            server.beforeBranch();
-            org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
-            if (!hindrance.isEmpty()) {
-                requireTable(connection);
-            }
-            boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
-            InnoDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
-            Owner owner = owners.of(connection);
-            server.checkDirect(connection, owner);
-            MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
-            session.start(readOnly);
-            InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
-            work.bindToSession(borrowed.connection());
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
-            MariaDbCommands commands = new MariaDbCommands(
-                    id,
-                    settings,
-                    session,
-                    work,
-                    departures,
-                    tableMaker,
-                    owners.hasBinaryLog(connection),
-                    kept == null ? null : keeping.reports());
-            return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits));
-        } catch (SQLException e) {
-            borrowed.discard();
-            throw e;
+    protected WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed)
+            throws SQLException {
+        org.mariadb.jdbc.Connection connection = borrowed.connection().unwrap(org.mariadb.jdbc.Connection.class);
+        if (!hindrance.isEmpty()) {
+            requireTable(connection);
         }
+        boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
+        InnoDbKeeping.Words kept = readOnly ? null : keeping.wordsOf(id, connection);
+        Owner owner = owners.of(connection);
+        server.checkDirect(connection, owner);
+        MariaDbSession session = new MariaDbSession(connection, owner, table, id, settings.answerTimeout(), kept);
+        session.start(readOnly);
+        InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
+        work.bindToSession(borrowed.connection());
+        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
+        MariaDbCommands commands = new MariaDbCommands(
+                id,
+                settings,
+                session,
+                work,
+                departures,
+                tableMaker,
+                owners.hasBinaryLog(connection),
+                kept == null ? null : keeping.reports());
+        return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(owner.seenBy(lockWaits()));
     }
 
     /**
@@ -140,18 +108,6 @@ public final class MariaDbDatabase implements AdaptedDatabase, CommitMarkers.Own
     @Override
     public Position<SQLException> whereaboutsOf(Connection connection) {
         return new PlacePosition<>(() -> MariaDbPlace.of(connection, table));
-    }
-
-    @Override
-    public void close() {
-        server.close();
-        lockWaits.close();
-        snapshots.close();
-    }
-
-    @Override
-    public DatabaseLockWaits lockWaits() {
-        return lockWaits;
     }
 
     @Override

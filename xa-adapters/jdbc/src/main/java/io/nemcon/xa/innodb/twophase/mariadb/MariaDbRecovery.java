@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /** A MariaDB database as its agent sees it. A branch can be finished only once its own connection is gone. */
 public final class MariaDbRecovery extends XaRecovery {
 
-    private final AdapterSettings settings;
     private final WitnessTable table;
     private final OldWitnesses sweep;
     private final RecoveredCommits recovered;
@@ -50,7 +49,6 @@ public final class MariaDbRecovery extends XaRecovery {
     public MariaDbRecovery(AdapterSettings settings, WitnessTable table) {
         super(settings);
         this.recovered = new RecoveredCommits(settings.mode() == Mode.TWO_PHASE);
-        this.settings = settings;
         this.table = table;
         this.sweep = new OldWitnesses(table, settings.name());
     }

@@ -6,8 +6,6 @@ import io.nemcon.core.id.DeciderTag;
 import io.nemcon.core.protocol.Witness;
 import io.nemcon.xa.engine.BranchStatus;
 import io.nemcon.xa.engine.Inspector;
-import io.nemcon.xa.engine.ObservedWork;
-import io.nemcon.xa.engine.TwoPhasePort;
 import io.nemcon.xa.innodb.connection.AnswerLimit;
 import io.nemcon.xa.innodb.connection.ConnectorJ;
 import io.nemcon.xa.innodb.connection.InnoDbErrors;
@@ -16,11 +14,11 @@ import io.nemcon.xa.innodb.connection.ServerRole;
 import io.nemcon.xa.innodb.inspection.Departures;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
 import io.nemcon.xa.innodb.twophase.InnoDbKeeping;
+import io.nemcon.xa.innodb.twophase.XaCommands;
 import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.innodb.xid.MySqlXids;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.DriverCalls;
-import io.nemcon.xa.twophase.BranchCommands;
 import io.nemcon.xa.vendor.WitnessRows;
 import io.nemcon.xa.vendor.Witnesses;
 import java.sql.Connection;
@@ -39,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Statements share a message only if the application has set {@code allowMultiQueries}. Nemcon never sets it, because
  * it would let injected SQL append statements, and switching it on and off takes the two round trips that it saves.
  */
-final class MySqlCommands implements BranchCommands, TwoPhasePort {
+final class MySqlCommands extends XaCommands {
 
     /**
      * How long after the vote phase two runs without checking that the server is still the primary. A switchover makes
@@ -47,12 +45,8 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
      */
     private static final long ROLE_TRUSTED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final BranchId id;
     private final String xid;
-    private final AdapterSettings settings;
     private final Connection connection;
-    private final Owner owner;
-    private final InnoDbWork work;
     private final Witnesses markers;
     private final Departures departures;
     private final AnswerLimit answers;
@@ -79,12 +73,9 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
             Departures departures,
             @Nullable InnoDbKeeping capture,
             boolean multiQueries) {
-        this.id = id;
+        super("mysql", id, settings, owner, work);
         this.xid = MySqlXids.literal(id);
-        this.settings = settings;
         this.connection = connection;
-        this.owner = owner;
-        this.work = work;
         this.markers = markers;
         this.departures = departures;
         this.answers = new AnswerLimit(connection, settings.answerTimeout());
@@ -101,24 +92,9 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
-    public TwoPhasePort twoPhase() {
-        return this;
-    }
-
-    @Override
     public Inspector inspector() {
         return (doubt, voted, timeoutMs) -> new MySqlBranchInspection(
                 InnoDbInspection.open(settings, timeoutMs), markers.rows(), departures, id, owner, doubt, marker);
-    }
-
-    @Override
-    public ObservedWork work() {
-        return work;
-    }
-
-    @Override
-    public boolean canEndEarly() {
-        return true;
     }
 
     @Override
@@ -288,13 +264,6 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
     }
 
     @Override
-    public void cancel() throws SQLException {
-        try (InnoDbInspection server = InnoDbInspection.open(settings)) {
-            server.cancel(owner);
-        }
-    }
-
-    @Override
     public void reset() throws SQLException {
         if (!connection.getAutoCommit()) {
             connection.setAutoCommit(true);
@@ -309,20 +278,5 @@ final class MySqlCommands implements BranchCommands, TwoPhasePort {
         } catch (SQLException broken) {
             return false;
         }
-    }
-
-    @Override
-    public String message(SQLException error) {
-        return InnoDbErrors.message(error);
-    }
-
-    @Override
-    public String details() {
-        return work.firstFailure();
-    }
-
-    @Override
-    public String describe() {
-        return settings.name() + " (mysql, " + id + ", connection " + owner.connectionId() + ")";
     }
 }

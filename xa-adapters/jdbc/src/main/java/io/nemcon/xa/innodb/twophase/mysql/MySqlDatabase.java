@@ -11,23 +11,18 @@ import io.nemcon.xa.failover.CommitMarkers;
 import io.nemcon.xa.handle.KeptReadOnlyMode;
 import io.nemcon.xa.handle.WorkGate;
 import io.nemcon.xa.innodb.check.InnoDbFacts;
-import io.nemcon.xa.innodb.check.InnoDbServerWatch;
 import io.nemcon.xa.innodb.connection.ConnectionOwners;
 import io.nemcon.xa.innodb.connection.ConnectorJ;
 import io.nemcon.xa.innodb.connection.Drivers;
-import io.nemcon.xa.innodb.connection.InnoDbPool;
 import io.nemcon.xa.innodb.connection.Owner;
-import io.nemcon.xa.innodb.connection.ReadOnlyHint;
+import io.nemcon.xa.innodb.database.InnoDbDatabase;
 import io.nemcon.xa.innodb.failover.InnoDbMarkers;
 import io.nemcon.xa.innodb.inspection.Departures;
 import io.nemcon.xa.innodb.inspection.InnoDbInspection;
-import io.nemcon.xa.innodb.lockwait.InnoDbLockWaits;
 import io.nemcon.xa.innodb.tables.MySqlMarkerSql;
-import io.nemcon.xa.innodb.tables.SnapshotCounter;
 import io.nemcon.xa.innodb.twophase.InnoDbKeeping;
 import io.nemcon.xa.innodb.work.InnoDbWork;
 import io.nemcon.xa.socket.OverlappingSockets;
-import io.nemcon.xa.spi.AdaptedDatabase;
 import io.nemcon.xa.spi.AdapterSettings;
 import io.nemcon.xa.spi.BorrowedConnection;
 import io.nemcon.xa.spi.Trials;
@@ -35,7 +30,6 @@ import io.nemcon.xa.spi.WorkBranch;
 import io.nemcon.xa.twophase.TwoPhaseBranch;
 import io.nemcon.xa.vendor.WitnessRows;
 import io.nemcon.xa.vendor.Witnesses;
-import io.nemcon.xa.waits.DatabaseLockWaits;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -44,35 +38,24 @@ import java.sql.SQLException;
  * MariaDB. It differs in that MySQL has no compound statements, lets any session finish a prepared
  * branch, and keeps its commit markers in the table of {@link WitnessRows}. Thread-safe.
  */
-public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner, DatabaseLockWaits.Owner {
+public final class MySqlDatabase extends InnoDbDatabase {
 
     private static final String NO_TEMPORARY_TABLES =
             "MySQL refuses temporary tables in XA transactions; use local mode if transactions need them.";
 
-    private final AdapterSettings settings;
-    private final boolean readsMayWrite;
     private final Witnesses markers;
     private final Departures departures = new Departures();
-    private final ConnectionOwners owners = new ConnectionOwners();
-    private final ReadOnlyHint readOnlyHint = new ReadOnlyHint();
     private final InnoDbKeeping keeping;
-    private final DatabaseLockWaits lockWaits;
-    private final SnapshotCounter snapshots;
-    private final InnoDbServerWatch server;
 
     /** Whether only Nemcon's pool has the connections. Each switch of the read-only mode is a round trip. */
     private volatile boolean keepsReadOnlyMode;
 
     private MySqlDatabase(AdapterSettings settings, WitnessRows rows, boolean readsMayWrite) {
+        super(settings, readsMayWrite, true);
         Door connections = InnoDbInspection.connectionFactory(settings);
-        this.settings = settings;
-        this.readsMayWrite = readsMayWrite;
         this.markers = new Witnesses(
                 settings, () -> connections.open(settings.verifyTimeout().toMillis()), rows);
         this.keeping = new InnoDbKeeping(settings);
-        this.server = new InnoDbServerWatch(settings);
-        this.snapshots = InnoDbInspection.snapshotCounter(settings);
-        this.lockWaits = new DatabaseLockWaits(settings, connections, new InnoDbLockWaits(true));
     }
 
     /** Checks that the server can take part in transactions. */
@@ -85,7 +68,7 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     @Override
     public void configure(HikariConfig pool) {
         keepsReadOnlyMode = pool.getDataSource() == null && !pool.isReadOnly();
-        InnoDbPool.configure(pool, settings);
+        super.configure(pool);
         OverlappingSockets.useWithConnectorJ(pool);
     }
 
@@ -109,49 +92,35 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     }
 
     @Override
-    public WorkBranch begin(BranchId id, BranchContext context, BorrowedConnection borrowed) throws SQLException {
-        try {
-            server.beforeBranch();
-            if (!context.settings().readOnly()) {
-                KeptReadOnlyMode.end(borrowed.connection());
-            }
-            Connection connection = Drivers.own(borrowed.connection(), settings.url());
-            if (!Trials.isTrial(id)) {
-                markers.prepareTable(connection);
-            }
-            boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
-            boolean captured = !readOnly && keeping.wordsOf(id, connection) != null;
-            Owner owner = owners.of(connection);
-            server.checkDirect(connection, owner);
-            InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
-            boolean direct = ConnectionOwners.isDirect(connection, owner);
-            boolean multiQueries = direct && !captured && ConnectorJ.allowsMultiQueries(connection);
-            MySqlCommands commands = new MySqlCommands(
-                    id,
-                    settings,
-                    connection,
-                    owner,
-                    work,
-                    markers,
-                    departures,
-                    captured ? keeping : null,
-                    multiQueries);
-            commands.start();
-            if (keepsReadOnlyMode && context.settings().readOnly()) {
-                borrowed.beforeGivingBack(pooled -> {
-                    if (work.mayHaveChangedSession()) {
-                        KeptReadOnlyMode.end(pooled);
-                    }
-                });
-            }
-            work.bindToSession(borrowed.connection());
-            WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
-            return new TwoPhaseBranch(id, settings, borrowed, gate, commands)
-                    .on(direct ? owner.seenBy(lockWaits) : null);
-        } catch (SQLException e) {
-            borrowed.discard();
-            throw e;
+    protected WorkBranch newBranch(BranchId id, BranchContext context, BorrowedConnection borrowed)
+            throws SQLException {
+        if (!context.settings().readOnly()) {
+            KeptReadOnlyMode.end(borrowed.connection());
         }
+        Connection connection = Drivers.own(borrowed.connection(), settings.url());
+        if (!Trials.isTrial(id)) {
+            markers.prepareTable(connection);
+        }
+        boolean readOnly = readOnlyHint.isEnforced(context, borrowed);
+        boolean captured = !readOnly && keeping.wordsOf(id, connection) != null;
+        Owner owner = owners.of(connection);
+        server.checkDirect(connection, owner);
+        InnoDbWork work = new InnoDbWork(readOnly, readsMayWrite);
+        boolean direct = ConnectionOwners.isDirect(connection, owner);
+        boolean multiQueries = direct && !captured && ConnectorJ.allowsMultiQueries(connection);
+        MySqlCommands commands = new MySqlCommands(
+                id, settings, connection, owner, work, markers, departures, captured ? keeping : null, multiQueries);
+        commands.start();
+        if (keepsReadOnlyMode && context.settings().readOnly()) {
+            borrowed.beforeGivingBack(pooled -> {
+                if (work.mayHaveChangedSession()) {
+                    KeptReadOnlyMode.end(pooled);
+                }
+            });
+        }
+        work.bindToSession(borrowed.connection());
+        WorkGate gate = new WorkGate(id, borrowed.forApplication(), context, work, snapshots);
+        return new TwoPhaseBranch(id, settings, borrowed, gate, commands).on(direct ? owner.seenBy(lockWaits()) : null);
     }
 
     /** Connector/J sends a switch of auto-commit even if it changes nothing. */
@@ -174,11 +143,6 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     }
 
     @Override
-    public DatabaseLockWaits lockWaits() {
-        return lockWaits;
-    }
-
-    @Override
     public CommitMarkers commitMarkers() {
         return InnoDbMarkers.ofMySql(markers.rows());
     }
@@ -191,12 +155,5 @@ public final class MySqlDatabase implements AdaptedDatabase, CommitMarkers.Owner
     @Override
     public String limits() {
         return readsMayWrite ? NO_TEMPORARY_TABLES + " " + InnoDbFacts.READS_ARE_PREPARED : NO_TEMPORARY_TABLES;
-    }
-
-    @Override
-    public void close() {
-        server.close();
-        lockWaits.close();
-        snapshots.close();
     }
 }

@@ -14,19 +14,13 @@ import java.util.List;
  * SQL for the parts of one watched table beside its triggers: a column in it, its images, and the keys and parents that
  * branches gave up.
  */
-final class TableParts {
+record TableParts(WatchedTable table) {
 
     /**
      * The server takes no row whose columns of fixed place are longer than 65,535 bytes in all, and an image has each
      * twice.
      */
     private static final long ROW_BYTES_MAX = 30_000;
-
-    private final WatchedTable table;
-
-    TableParts(WatchedTable table) {
-        this.table = table;
-    }
 
     /** @param dialect the server's SQL */
     List<Step> steps(Dialect dialect) {

@@ -16,8 +16,10 @@ import java.util.function.Function;
  * The procedure that undoes one change of one table. It first checks that the row is as the branch left it, and
  * afterwards that the row equals its old image or, if it was inserted, is gone. If either check or the statement fails,
  * it returns the problem as {@code table | key | description}, and the caller has to roll back.
+ *
+ * @param dialect the server's SQL
  */
-public final class TableUndo {
+public record TableUndo(Dialect dialect, WatchedTable table) {
 
     /**
      * Errors that say nothing about the row, so that a later attempt may succeed: lock conflicts, exhausted resources,
@@ -25,15 +27,6 @@ public final class TableUndo {
      */
     private static final String TRANSIENT_ERRORS =
             "1020, 1205, 1213, 1021, 1030, 1037, 1038, 1041, 1114, 1197, 1206, 1047, 1290, 1836, 1053, 1317, 1927, 1969";
-
-    private final Dialect dialect;
-    private final WatchedTable table;
-
-    /** @param dialect the server's SQL */
-    public TableUndo(Dialect dialect, WatchedTable table) {
-        this.dialect = dialect;
-        this.table = table;
-    }
 
     static String procedure(WatchedTable table) {
         return Names.of("undo", table);

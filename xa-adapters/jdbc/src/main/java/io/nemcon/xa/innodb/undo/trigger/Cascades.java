@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
  * <p>A branch's statement is therefore refused if the row has such children. Any other writer may cascade, but first
  * locks all rows that the cascade will reach, and waits for the undecided branches that have a claim on them.
  */
-public final class Cascades {
+public record Cascades(WatchedTable table, List<WatchedTable> all) {
 
     /**
      * Most paths, and the greatest depth, that are followed row by row from one foreign key. A cascade that goes beyond
@@ -31,14 +31,6 @@ public final class Cascades {
     private static final int PATHS_MAX = 32;
 
     private static final int DEPTH_MAX = 8;
-
-    private final WatchedTable table;
-    private final List<WatchedTable> all;
-
-    public Cascades(WatchedTable table, List<WatchedTable> all) {
-        this.table = table;
-        this.all = all;
-    }
 
     String beforeDelete() {
         return SqlPieces.join(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * lose a child, because an undo needs them again. Whoever takes such a key, puts a child under a new parent or removes
  * such a parent first checks whether that branch is over.
  */
-final class KeyGuards {
+record KeyGuards(WatchedTable table, List<WatchedTable> all) {
 
     /**
      * Variable with the number of the session's branch; null if it has none. A branch sets it before each change of a
@@ -31,14 +31,6 @@ final class KeyGuards {
 
     /** The same, or zero for whoever is no branch. */
     private static final String MINE = "IF(@nemcon_capture IS NULL, 0, IFNULL(" + ME + ", 0))";
-
-    private final WatchedTable table;
-    private final List<WatchedTable> all;
-
-    KeyGuards(WatchedTable table, List<WatchedTable> all) {
-        this.table = table;
-        this.all = all;
-    }
 
     String afterInsert() {
         List<String> looks = new ArrayList<>();
