@@ -32,6 +32,8 @@ open module io.nemcon.spring {
             io.nemcon.spring.boot;
     exports io.nemcon.spring.scope to
             io.nemcon.spring.boot;
+    exports io.nemcon.spring.support to
+            io.nemcon.spring.boot;
     exports io.nemcon.spring.transaction to
             io.nemcon.spring.boot;
 }

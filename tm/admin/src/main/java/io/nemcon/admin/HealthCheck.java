@@ -9,7 +9,6 @@ import io.nemcon.admin.group.ResourceView;
 import io.nemcon.admin.rules.DatabaseRules;
 import io.nemcon.admin.rules.IncidentRules;
 import io.nemcon.admin.rules.NodeRules;
-import io.nemcon.admin.rules.RefusalRules;
 import io.nemcon.admin.rules.RowWaitRules;
 import io.nemcon.admin.rules.WorkRules;
 import io.nemcon.core.id.ResourceName;
@@ -137,14 +136,11 @@ public final class HealthCheck {
                 "incidents",
                 after -> Listings.incidents(client, after.isEmpty() ? 0 : Long.parseLong(after), PAGE, false));
         found.addAll(IncidentRules.of(
-                open.stream()
-                        .filter(wanted)
-                        .filter(one -> !RefusalRules.refusesWork(one))
-                        .toList(),
+                open.stream().filter(wanted).filter(one -> !one.suspends()).toList(),
                 Advice::meaning,
                 incident -> applications.getOrDefault(Advice.tx(incident), "")));
-        open.stream().filter(wanted).filter(RefusalRules::refusesWork).forEach(incident -> {
-            found.add(RefusalRules.of(incident, Advice.meaning(incident)));
+        open.stream().filter(wanted).filter(IncidentInfo::suspends).forEach(incident -> {
+            found.add(IncidentRules.ofSuspension(incident, Advice.meaning(incident)));
             refusingWork.add(incident.resource().value());
         });
         areas.put(Area.INCIDENTS, open.size() + " open");

@@ -29,7 +29,7 @@ import java.util.List;
  *
  * <p>Everything that it starts is handed to the {@link Teardown}, which outlives it.
  */
-final class Demo {
+record Demo(DemoOptions options, Path folder, Screen screen, Teardown teardown) {
 
     private static final int APPS = 2;
     private static final int ACCOUNTS = 1_000;
@@ -43,17 +43,6 @@ final class Demo {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(75);
 
     private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(10);
-    private final DemoOptions options;
-    private final Path folder;
-    private final Screen screen;
-    private final Teardown teardown;
-
-    Demo(DemoOptions options, Path folder, Screen screen, Teardown teardown) {
-        this.options = options;
-        this.folder = folder;
-        this.screen = screen;
-        this.teardown = teardown;
-    }
 
     /**
      * @throws IOException if something did not start, or a process ended that nobody had killed; the message is for
@@ -62,7 +51,6 @@ final class Demo {
     DemoResult run() throws IOException, SQLException, InterruptedException {
         GivenGroup given = options.group();
         DemoGroup running = given == null ? null : teardown.add(RunningGroup.join(given, screen, GROUP_TIMEOUT));
-        screen.say("Starting " + describeDatabases() + " ...");
         BankDatabases databases = teardown.add(startDatabases());
         databases.create(ACCOUNTS, BALANCE_EACH);
         if (options.mode() == Mode.UNDO) {
@@ -81,18 +69,12 @@ final class Demo {
         return StartedGroup.start(folder, options.nodes());
     }
 
-    private String describeDatabases() {
-        return switch (options.db()) {
-            case h2 -> "two H2 databases";
-            case mariadb -> DatabaseKind.describe(DatabaseKind.MARIADB, DatabaseKind.MARIADB);
-            case mysql -> DatabaseKind.describe(DatabaseKind.MYSQL, DatabaseKind.MYSQL);
-            case postgresql -> DatabaseKind.describe(DatabaseKind.POSTGRESQL, DatabaseKind.POSTGRESQL);
-        };
-    }
-
     private BankDatabases startDatabases() throws IOException {
         return switch (options.db()) {
-            case h2 -> H2Databases.start(folder);
+            case h2 -> {
+                screen.say("Starting two H2 databases ...");
+                yield H2Databases.start(folder);
+            }
             case mariadb -> startServers(DatabaseKind.MARIADB);
             case mysql -> startServers(DatabaseKind.MYSQL);
             case postgresql -> startServers(DatabaseKind.POSTGRESQL);
@@ -100,6 +82,7 @@ final class Demo {
     }
 
     private BankDatabases startServers(DatabaseKind kind) throws IOException {
+        screen.say("Starting " + DatabaseKind.describe(kind, kind) + " ...");
         return ServerDatabases.start(folder, APPS * options.threads(), kind, kind);
     }
 

@@ -45,7 +45,6 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,6 @@ public final class GroupClient implements AutoCloseable {
 
     private final @Nullable LedgerFolder folder;
 
-    private final ReentrantLock lock = new ReentrantLock();
     private @Nullable NodeStatusClient nodes;
 
     /** @throws GroupException if a file of the security settings can't be used */
@@ -336,16 +334,11 @@ public final class GroupClient implements AutoCloseable {
     }
 
     /** Returns a client that asks single nodes; closed with this one. */
-    public NodeStatusClient nodes() {
-        lock.lock();
-        try {
-            if (nodes == null) {
-                nodes = new NodeStatusClient(security);
-            }
-            return nodes;
-        } finally {
-            lock.unlock();
+    public synchronized NodeStatusClient nodes() {
+        if (nodes == null) {
+            nodes = new NodeStatusClient(security);
         }
+        return nodes;
     }
 
     @Override
@@ -355,13 +348,10 @@ public final class GroupClient implements AutoCloseable {
         } else {
             folder.close();
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             if (nodes != null) {
                 nodes.close();
             }
-        } finally {
-            lock.unlock();
         }
     }
 }

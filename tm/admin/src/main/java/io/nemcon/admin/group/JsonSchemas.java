@@ -1,6 +1,7 @@
 package io.nemcon.admin.group;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -8,6 +9,7 @@ import java.lang.annotation.Target;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,11 +49,20 @@ public final class JsonSchemas {
 
     private JsonSchemas() {}
 
-    /** Fills the empty {@code schemas} of a description with those of these records, and of all that they contain. */
-    public static String fill(String openApi, List<Class<? extends Record>> records) throws IOException {
+    /**
+     * Returns the {@code openapi.json} beside this class. Its empty {@code schemas} are filled with those of these
+     * records, and of all that they contain.
+     */
+    public static String description(Class<?> api, List<Class<? extends Record>> records) throws IOException {
         JsonSchemas all = new JsonSchemas();
         records.forEach(all::reference);
-        return openApi.replace("\"schemas\": {}", "\"schemas\": " + JsonText.of(all.schemas));
+        try (InputStream file = api.getResourceAsStream("openapi.json")) {
+            if (file == null) {
+                throw new IOException("openapi.json is missing from the package of " + api.getName());
+            }
+            String openApi = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+            return openApi.replace("\"schemas\": {}", "\"schemas\": " + JsonText.of(all.schemas));
+        }
     }
 
     /** Returns the names of a record's fields in JSON. */

@@ -73,6 +73,19 @@ public final class IncidentRules {
         return found;
     }
 
+    /** Returns the problem of an incident that keeps applications out of its database. Its headline is that effect. */
+    public static Problem ofSuspension(IncidentInfo incident, String meaning) {
+        return new Problem(
+                ruleOf(incident),
+                String.valueOf(incident.incident()),
+                incident.resource().value(),
+                "Database " + incident.resource() + " refuses new work",
+                Phrases.sentence(meaning) + " Applications cannot use it until this incident is closed.",
+                incident.openedMs(),
+                "database " + incident.resource(),
+                "See the evidence and resolve incident " + incident.incident());
+    }
+
     private static Problem single(IncidentInfo incident, String meaning, String application) {
         return new Problem(
                 ruleOf(incident),

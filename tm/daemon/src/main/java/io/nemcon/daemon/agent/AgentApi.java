@@ -6,8 +6,8 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.http.HttpStatus;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -20,32 +20,30 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
     static final String PREFIX = "/api/v1";
 
     private static final String RESOURCES = PREFIX + "/resources";
-    private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
-    private static final int NOT_ALLOWED = 405;
 
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            return error(NOT_ALLOWED, "an agent's API is read-only: send changes to a node of its group");
+            return error(HttpStatus.NOT_ALLOWED, "an agent's API is read-only: send changes to a node of its group");
         } else if (ask.path().equals(PREFIX + "/openapi.json")) {
-            return HttpAnswer.json(OK, description());
+            return HttpAnswer.json(HttpStatus.OK, description());
         } else if (ask.path().equals(RESOURCES)) {
-            return HttpAnswer.json(OK, JsonText.of(AgentJson.of(agent, vitals.get())));
+            return HttpAnswer.json(HttpStatus.OK, JsonText.of(AgentJson.of(agent, vitals.get())));
         } else if (ask.path().startsWith(RESOURCES + "/")) {
             return one(ask.path().substring(RESOURCES.length() + 1));
         }
-        return error(NOT_FOUND, "an agent's API has no path " + ask.path() + ": see " + PREFIX + "/openapi.json");
+        return error(
+                HttpStatus.NOT_FOUND, "an agent's API has no path " + ask.path() + ": see " + PREFIX + "/openapi.json");
     }
 
     private HttpAnswer one(String name) throws IOException {
         for (VitalSigns signs : vitals.get()) {
             if (signs.resource().value().equals(name)) {
-                return HttpAnswer.json(OK, JsonText.of(AgentJson.Resource.of(signs)));
+                return HttpAnswer.json(HttpStatus.OK, JsonText.of(AgentJson.Resource.of(signs)));
             }
         }
         return error(
-                NOT_FOUND,
+                HttpStatus.NOT_FOUND,
                 "agent " + agent + " has no resource " + name + ": " + RESOURCES + " lists its" + " resources");
     }
 
@@ -54,11 +52,6 @@ record AgentApi(String agent, Supplier<List<VitalSigns>> vitals) implements Http
     }
 
     static String description() throws IOException {
-        try (var file = AgentApi.class.getResourceAsStream("openapi.json")) {
-            if (file == null) {
-                throw new IOException("openapi.json is missing from the package of " + AgentApi.class.getName());
-            }
-            return JsonSchemas.fill(new String(file.readAllBytes(), StandardCharsets.UTF_8), List.of(AgentJson.class));
-        }
+        return JsonSchemas.description(AgentApi.class, List.of(AgentJson.class));
     }
 }

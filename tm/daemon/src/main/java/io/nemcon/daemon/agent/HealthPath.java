@@ -4,6 +4,7 @@ import io.nemcon.agent.VitalSigns;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.http.HttpStatus;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -17,16 +18,13 @@ record HealthPath(String agent, Supplier<List<VitalSigns>> vitals, boolean isPub
 
     static final String PATH = "/health";
 
-    private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
-    private static final int UNAVAILABLE = 503;
-
     @Override
     public HttpAnswer answer(HttpAsk ask) {
         if (!ask.path().equals(PATH)) {
-            return HttpAnswer.text(NOT_FOUND, "not found: the health check is at " + PATH + "\n");
+            return HttpAnswer.text(HttpStatus.NOT_FOUND, "not found: the health check is at " + PATH + "\n");
         }
         List<VitalSigns> signs = vitals.get();
-        return HttpAnswer.json(HealthText.isHealthy(signs) ? OK : UNAVAILABLE, HealthText.of(agent, signs));
+        return HttpAnswer.json(
+                HealthText.isHealthy(signs) ? HttpStatus.OK : HttpStatus.UNAVAILABLE, HealthText.of(agent, signs));
     }
 }

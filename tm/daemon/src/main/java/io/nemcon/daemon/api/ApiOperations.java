@@ -25,6 +25,7 @@ import io.nemcon.core.id.ServiceName;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Query;
 import io.nemcon.daemon.http.HttpAnswer;
+import io.nemcon.daemon.http.HttpStatus;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -170,7 +171,7 @@ final class ApiOperations {
     }
 
     private static HttpAnswer health(HealthReport report) throws IOException {
-        return HttpAnswer.json(report.isHealthy() ? ApiRoute.OK : ApiRoute.UNAVAILABLE, JsonText.of(report.json()));
+        return HttpAnswer.json(report.isHealthy() ? HttpStatus.OK : HttpStatus.UNAVAILABLE, JsonText.of(report.json()));
     }
 
     private static HttpAnswer page(Page<?> page) throws IOException {
@@ -178,6 +179,6 @@ final class ApiOperations {
     }
 
     static HttpAnswer json(Record result) throws IOException {
-        return HttpAnswer.json(ApiRoute.OK, JsonText.of(result));
+        return HttpAnswer.json(HttpStatus.OK, JsonText.of(result));
     }
 }

@@ -21,13 +21,13 @@ import io.nemcon.admin.tree.TreeView;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.http.HttpStatus;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.recent.Changes;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.config.NodeConfig;
 import io.nemcon.wire.WireSecurity;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -49,15 +49,6 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
     private static final long WAIT_MS = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofMinutes(1);
-
-    static final int OK = 200;
-    static final int BAD_REQUEST = 400;
-    static final int FORBIDDEN = 403;
-    static final int NOT_FOUND = 404;
-    static final int NOT_ALLOWED = 405;
-    static final int CONFLICT = 409;
-    static final int UNAVAILABLE = 503;
-    static final int UNKNOWN_OUTCOME = 504;
 
     /** The records that {@code openapi.json} refers to, unless one of these contains them. */
     private static final List<Class<? extends Record>> DESCRIBED = List.of(
@@ -155,15 +146,15 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             if (ask.method().equals("GET") && path.equals("/events")) {
                 return events.open();
             } else if (ask.method().equals("GET") && path.equals("/openapi.json")) {
-                return HttpAnswer.json(OK, description());
+                return HttpAnswer.json(HttpStatus.OK, description());
             }
             return answer(ask, path);
         } catch (AskFailedException failed) {
             return error(status(failed), failed.exitCode(), String.valueOf(failed.getMessage()));
         } catch (TreeAccess.DeniedException denied) {
-            return error(FORBIDDEN, ExitCodes.FAILED, String.valueOf(denied.getMessage()));
+            return error(HttpStatus.FORBIDDEN, ExitCodes.FAILED, String.valueOf(denied.getMessage()));
         } catch (IllegalArgumentException bad) {
-            return error(BAD_REQUEST, ExitCodes.USAGE, String.valueOf(bad.getMessage()));
+            return error(HttpStatus.BAD_REQUEST, ExitCodes.USAGE, String.valueOf(bad.getMessage()));
         }
     }
 
@@ -172,7 +163,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
                 operations.stream().filter(one -> one.matches(path)).toList();
         if (there.isEmpty()) {
             return error(
-                    NOT_FOUND,
+                    HttpStatus.NOT_FOUND,
                     ExitCodes.USAGE,
                     "the API has no path " + ask.path() + ": see " + PREFIX + "/openapi.json");
         }
@@ -182,7 +173,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
             }
         }
         String allowed = there.stream().map(ApiOperation::method).collect(Collectors.joining(", "));
-        return error(NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " allows only " + allowed)
+        return error(HttpStatus.NOT_ALLOWED, ExitCodes.USAGE, ask.path() + " allows only " + allowed)
                 .withHeader("Allow", allowed);
     }
 
@@ -191,7 +182,7 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
         Semaphore free = ApiOperations.WITHOUT_LEADER.contains(operation.path()) ? looking : asking;
         if (!free.tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS)) {
             return error(
-                    UNAVAILABLE,
+                    HttpStatus.UNAVAILABLE,
                     ExitCodes.FAILED,
                     "limit askingMax of " + ASKING_MAX + " concurrent API requests reached: try again");
         }
@@ -204,26 +195,17 @@ public final class ApiRoute implements HttpRoute, AutoCloseable {
 
     /** Returns the description of this API: what can be asked, and what the answers are. */
     static String description() throws IOException {
-        return JsonSchemas.fill(resource("openapi.json"), DESCRIBED);
-    }
-
-    private static String resource(String name) throws IOException {
-        try (var file = ApiRoute.class.getResourceAsStream(name)) {
-            if (file == null) {
-                throw new IOException(name + " is missing from the package of " + ApiRoute.class.getName());
-            }
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return JsonSchemas.description(ApiRoute.class, DESCRIBED);
     }
 
     private static int status(AskFailedException failed) {
         if (failed.isMissing()) {
-            return NOT_FOUND;
+            return HttpStatus.NOT_FOUND;
         }
         return switch (failed.exitCode()) {
-            case ExitCodes.NO_LEADER -> UNAVAILABLE;
-            case ExitCodes.UNKNOWN_OUTCOME -> UNKNOWN_OUTCOME;
-            default -> CONFLICT;
+            case ExitCodes.NO_LEADER -> HttpStatus.UNAVAILABLE;
+            case ExitCodes.UNKNOWN_OUTCOME -> HttpStatus.GATEWAY_TIMEOUT;
+            default -> HttpStatus.CONFLICT;
         };
     }
 

@@ -3,6 +3,7 @@ package io.nemcon.daemon.console;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.http.HttpStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -28,10 +29,6 @@ public final class ConsoleRoute implements HttpRoute {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
-    private static final int METHOD_NOT_ALLOWED = 405;
-
     @Override
     public boolean isPublic() {
         return true;
@@ -40,7 +37,7 @@ public final class ConsoleRoute implements HttpRoute {
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            return HttpAnswer.text(METHOD_NOT_ALLOWED, "the console's files allow only GET\n");
+            return HttpAnswer.text(HttpStatus.NOT_ALLOWED, "the console's files allow only GET\n");
         }
         Matcher file = FILE.matcher(ask.path().equals("/") ? "/console/index.html" : ask.path());
         if (!file.matches() || !TYPES.containsKey(file.group(2))) {
@@ -52,7 +49,7 @@ public final class ConsoleRoute implements HttpRoute {
     }
 
     private static HttpAnswer nothing(HttpAsk ask) {
-        return HttpAnswer.text(NOT_FOUND, "there is no page " + ask.path() + "; the console is at /\n");
+        return HttpAnswer.text(HttpStatus.NOT_FOUND, "there is no page " + ask.path() + "; the console is at /\n");
     }
 
     /** The browser asks each time whether a file is still the same: after an upgrade no old one meets new ones. */
@@ -66,6 +63,6 @@ public final class ConsoleRoute implements HttpRoute {
                 "no-cache",
                 "ETag",
                 '"' + Long.toHexString(sum.getValue()) + '"');
-        return new HttpAnswer(OK, type, headers, body.length, to -> to.write(body));
+        return new HttpAnswer(HttpStatus.OK, type, headers, body.length, to -> to.write(body));
     }
 }

@@ -9,9 +9,6 @@ import java.util.Map;
  */
 public final class HealthRoute implements HttpRoute {
 
-    private static final int OK = 200;
-    private static final int UNAVAILABLE = 503;
-
     private final Map<String, Check> checks;
 
     /** One thing that has to be well. */
@@ -43,6 +40,8 @@ public final class HealthRoute implements HttpRoute {
             told.append(fault.isEmpty() ? "" : ": " + fault).append('\n');
         }
         String sum = well ? "ok\n" : "failed\n";
-        return HttpAnswer.text(well ? OK : UNAVAILABLE, well && !ask.query().containsKey("verbose") ? sum : told + sum);
+        return HttpAnswer.text(
+                well ? HttpStatus.OK : HttpStatus.UNAVAILABLE,
+                well && !ask.query().containsKey("verbose") ? sum : told + sum);
     }
 }

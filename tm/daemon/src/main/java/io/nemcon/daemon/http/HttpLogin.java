@@ -25,10 +25,6 @@ final class HttpLogin {
 
     private static final String BASIC = "Basic ";
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})$");
-    private static final int BAD_REQUEST = 400;
-    private static final int UNAUTHORIZED = 401;
-    private static final int FORBIDDEN = 403;
-    private static final int TOO_MANY_REQUESTS = 429;
 
     /**
      * Somebody who has logged in.
@@ -143,7 +139,7 @@ final class HttpLogin {
                     Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
             parts = new String(decoded, StandardCharsets.UTF_8).split(":", 2);
         } catch (IllegalArgumentException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the Authorization header is not valid Base64");
+            throw new HttpRefusal(HttpStatus.BAD_REQUEST, "the Authorization header is not valid Base64");
         }
         String password = parts.length < 2 ? "" : parts[1];
         Credential credential = checkPassword(exchange, password);
@@ -155,7 +151,7 @@ final class HttpLogin {
         InetAddress from = exchange.remoteAddress();
         if (wrong.isLimitReached(from)) {
             throw new HttpRefusal(
-                    TOO_MANY_REQUESTS,
+                    HttpStatus.TOO_MANY_REQUESTS,
                     WrongPasswords.MAX + " wrong passwords came from your address: try again in a minute",
                     Map.of("Retry-After", String.valueOf(WrongPasswords.WINDOW_SECONDS)));
         }
@@ -165,7 +161,7 @@ final class HttpLogin {
             throw unknown(exchange, "wrong password");
         }
         if (credential.role() == AccessRole.APPLICATION) {
-            throw new HttpRefusal(FORBIDDEN, credential.denial("use the HTTP port"));
+            throw new HttpRefusal(HttpStatus.FORBIDDEN, credential.denial("use the HTTP port"));
         }
         return credential;
     }
@@ -175,7 +171,9 @@ final class HttpLogin {
         String mode = exchange.requestHeaders().getFirst("Sec-Fetch-Mode");
         boolean byScript = mode != null && !mode.equals("navigate");
         return new HttpRefusal(
-                UNAUTHORIZED, why, Map.of("WWW-Authenticate", byScript ? "Session" : "Basic realm=\"Nemcon\""));
+                HttpStatus.UNAUTHORIZED,
+                why,
+                Map.of("WWW-Authenticate", byScript ? "Session" : "Basic realm=\"Nemcon\""));
     }
 
     /** Checks a name as the group's log takes it. */
@@ -183,7 +181,7 @@ final class HttpLogin {
         String name = given.strip();
         if (name.length() > Command.FromOperator.WHO_LENGTH_MAX || name.chars().anyMatch(Character::isISOControl)) {
             throw new HttpRefusal(
-                    BAD_REQUEST,
+                    HttpStatus.BAD_REQUEST,
                     "the user name must be one line of at most " + Command.FromOperator.WHO_LENGTH_MAX + " characters");
         }
         return name;

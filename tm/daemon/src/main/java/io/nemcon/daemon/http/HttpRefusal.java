@@ -12,8 +12,6 @@ final class HttpRefusal extends Exception {
     private static final long serialVersionUID = 1;
 
     private static final String API = "/api/";
-    private static final int SERVER_FAULTS = 500;
-    private static final int UNAVAILABLE = 503;
 
     private final int status;
     private final transient Map<String, String> headers;
@@ -43,9 +41,9 @@ final class HttpRefusal extends Exception {
 
     /** Exit code of a command that fails for the same reason. */
     private int exitCode() {
-        if (status == UNAVAILABLE) {
+        if (status == HttpStatus.UNAVAILABLE) {
             return 3;
         }
-        return status >= SERVER_FAULTS ? 1 : 2;
+        return status >= HttpStatus.INTERNAL_ERROR ? 1 : 2;
     }
 }

@@ -13,7 +13,7 @@ import java.util.zip.GZIPOutputStream;
 /**
  * Sends answers. Their headers tell browsers to trust nothing but what the answer itself allows.
  */
-final class HttpReplies {
+record HttpReplies(HttpThreads threads) {
 
     /** Headers of each answer that does not bring its own. */
     private static final Map<String, String> HEADERS = Map.of(
@@ -38,16 +38,7 @@ final class HttpReplies {
     /** Shorter answers fit into one packet anyway. */
     private static final int COMPRESSED_FROM = 1_400;
 
-    private static final int NOT_MODIFIED = 304;
-    private static final int UNAVAILABLE = 503;
-
     private static final byte[] NO_BODY = {};
-
-    private final HttpThreads threads;
-
-    HttpReplies(HttpThreads threads) {
-        this.threads = threads;
-    }
 
     void send(ServerExchange exchange, HttpAnswer answer) throws IOException {
         boolean headersOnly = exchange.method().equals("HEAD");
@@ -57,7 +48,7 @@ final class HttpReplies {
         }
         Headers headers = headers(exchange, answer);
         if (isKnown(exchange, headers)) {
-            exchange.send(NOT_MODIFIED, NO_BODY);
+            exchange.send(HttpStatus.NOT_MODIFIED, NO_BODY);
         } else if (headersOnly || answer.length() == 0) {
             exchange.send(answer.status(), NO_BODY);
         } else if (isCompressed(exchange, answer)) {
@@ -113,7 +104,7 @@ final class HttpReplies {
     private void stream(ServerExchange exchange, HttpAnswer answer) throws IOException {
         if (!threads.streamBegins()) {
             HttpRefusal full = new HttpRefusal(
-                    UNAVAILABLE,
+                    HttpStatus.UNAVAILABLE,
                     "limit streamsMax of " + HttpThreads.STREAMS_MAX + " event streams reached: close some browser"
                             + " tabs that show the console",
                     Map.of("Retry-After", "30"));

@@ -25,15 +25,6 @@ final class HttpRequests {
     /** The liveness check, which never blocks. It needs no thread, so it is answered even while all of them are busy. */
     private static final String LIVENESS = "/livez";
 
-    private static final int BAD_REQUEST = 400;
-    private static final int FORBIDDEN = 403;
-    private static final int NOT_FOUND = 404;
-    private static final int METHOD_NOT_ALLOWED = 405;
-    private static final int BODY_TOO_LARGE = 413;
-    private static final int UNSUPPORTED_TYPE = 415;
-    private static final int FAILED = 500;
-    private static final int UNAVAILABLE = 503;
-
     private final OtherSites otherSites;
     private final HttpLogin login;
     private final HttpSessionRequests sessions;
@@ -66,7 +57,9 @@ final class HttpRequests {
             threads.execute(() -> answerOrAbort(exchange));
         } catch (RejectedExecutionException full) {
             exchange.responseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-            exchange.send(UNAVAILABLE, "too many requests are waiting: try again\n".getBytes(StandardCharsets.UTF_8));
+            exchange.send(
+                    HttpStatus.UNAVAILABLE,
+                    "too many requests are waiting: try again\n".getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -105,18 +98,18 @@ final class HttpRequests {
         String query = exchange.uri().getRawQuery();
         if (query != null && !query.isEmpty() && !method.equals("GET") && !method.equals("HEAD")) {
             throw new HttpRefusal(
-                    BAD_REQUEST,
+                    HttpStatus.BAD_REQUEST,
                     "only GET and HEAD take query parameters, so nothing was changed: remove the query, and send"
                             + " fields such as dryRun in the JSON body");
         }
     }
 
     private HttpAnswer answer(ServerExchange exchange, String path) throws IOException, HttpRefusal {
-        HttpRoute route =
-                routes.find(path).orElseThrow(() -> new HttpRefusal(NOT_FOUND, "there is nothing at " + path));
+        HttpRoute route = routes.find(path)
+                .orElseThrow(() -> new HttpRefusal(HttpStatus.NOT_FOUND, "there is nothing at " + path));
         String method = exchange.method().replace("HEAD", "GET");
         if (route.isPublic() && !method.equals("GET")) {
-            throw new HttpRefusal(METHOD_NOT_ALLOWED, "this path allows only GET", Map.of("Allow", "GET"));
+            throw new HttpRefusal(HttpStatus.NOT_ALLOWED, "this path allows only GET", Map.of("Allow", "GET"));
         }
         HttpLogin.Caller caller = route.isPublic() ? null : authorized(exchange, method);
         Map<String, String> query = query(exchange.uri().getRawQuery());
@@ -139,14 +132,15 @@ final class HttpRequests {
         } catch (InterruptedException late) {
             throw new InterruptedIOException("the HTTP request timed out, or the port is closing");
         } catch (IOException cantBeHad) {
-            throw new HttpRefusal(UNAVAILABLE, String.valueOf(cantBeHad.getMessage()));
+            throw new HttpRefusal(HttpStatus.UNAVAILABLE, String.valueOf(cantBeHad.getMessage()));
         } catch (RuntimeException failed) {
             LOG.warn(
                     "HTTP request failed: {} {}",
                     method,
                     ForeignText.shown(exchange.uri().getRawPath()),
                     ForeignText.shown(failed));
-            throw new HttpRefusal(FAILED, "the request failed unexpectedly; the log of this process says why");
+            throw new HttpRefusal(
+                    HttpStatus.INTERNAL_ERROR, "the request failed unexpectedly; the log of this process says why");
         }
     }
 
@@ -154,7 +148,7 @@ final class HttpRequests {
     private HttpLogin.Caller authorized(ServerExchange exchange, String method) throws HttpRefusal {
         HttpLogin.Caller caller = login.require(exchange);
         if (!method.equals("GET") && !caller.credential().role().mayOperate()) {
-            throw new HttpRefusal(FORBIDDEN, caller.credential().denial("change anything"));
+            throw new HttpRefusal(HttpStatus.FORBIDDEN, caller.credential().denial("change anything"));
         }
         return caller;
     }
@@ -166,11 +160,13 @@ final class HttpRequests {
     private static byte[] body(ServerExchange exchange) throws IOException, HttpRefusal {
         byte[] body = exchange.body()
                 .orElseThrow(() -> new HttpRefusal(
-                        BODY_TOO_LARGE, "the body is over the limit bodyBytesMax of " + BODY_BYTES_MAX + " bytes"));
+                        HttpStatus.TOO_LARGE,
+                        "the body is over the limit bodyBytesMax of " + BODY_BYTES_MAX + " bytes"));
         String type = exchange.requestHeaders().getFirst("Content-Type");
         boolean changes = exchange.method().matches("POST|PUT|PATCH");
         if ((changes || body.length > 0) && (type == null || !type.startsWith("application/json"))) {
-            throw new HttpRefusal(UNSUPPORTED_TYPE, "send JSON, with the header 'Content-Type: application/json'");
+            throw new HttpRefusal(
+                    HttpStatus.UNSUPPORTED_TYPE, "send JSON, with the header 'Content-Type: application/json'");
         }
         return body;
     }
@@ -187,7 +183,7 @@ final class HttpRequests {
             }
             return query;
         } catch (IllegalArgumentException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the query string is not correctly URL-encoded: " + raw);
+            throw new HttpRefusal(HttpStatus.BAD_REQUEST, "the query string is not correctly URL-encoded: " + raw);
         }
     }
 

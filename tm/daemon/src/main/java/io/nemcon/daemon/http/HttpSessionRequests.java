@@ -13,19 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the console's requests about its session: who has logged in, log in, log out. */
-final class HttpSessionRequests {
+record HttpSessionRequests(HttpLogin login) {
 
     static final String PATH = "/api/v1/session";
-
-    private static final int OK = 200;
-    private static final int BAD_REQUEST = 400;
-    private static final int METHOD_NOT_ALLOWED = 405;
-
-    private final HttpLogin login;
-
-    HttpSessionRequests(HttpLogin login) {
-        this.login = login;
-    }
 
     HttpAnswer answer(ServerExchange exchange, byte[] body) throws IOException, HttpRefusal {
         return switch (exchange.method()) {
@@ -34,7 +24,7 @@ final class HttpSessionRequests {
             case "DELETE" -> told(null, Map.of("Set-Cookie", login.close(exchange)));
             default ->
                 throw new HttpRefusal(
-                        METHOD_NOT_ALLOWED,
+                        HttpStatus.NOT_ALLOWED,
                         "this path allows only GET, POST and DELETE",
                         Map.of("Allow", "GET, POST," + " DELETE"));
         };
@@ -48,7 +38,8 @@ final class HttpSessionRequests {
         String person = HttpLogin.name(fields.getOrDefault("person", ""));
         if (person.isEmpty()) {
             throw new HttpRefusal(
-                    BAD_REQUEST, "a name ('person') is required: it is recorded with the changes that" + " you make");
+                    HttpStatus.BAD_REQUEST,
+                    "a name ('person') is required: it is recorded with the changes that" + " you make");
         }
         String password = fields.getOrDefault("password", "");
         Credential credential = login.checkPassword(exchange, password);
@@ -69,8 +60,8 @@ final class HttpSessionRequests {
                 login.isNeeded(),
                 named ? credential.name() : null,
                 named ? credential.role().toString() : null);
-        HttpAnswer plain = HttpAnswer.json(OK, JsonText.of(session));
-        return new HttpAnswer(OK, plain.type(), headers, plain.length(), plain.body());
+        HttpAnswer plain = HttpAnswer.json(HttpStatus.OK, JsonText.of(session));
+        return new HttpAnswer(HttpStatus.OK, plain.type(), headers, plain.length(), plain.body());
     }
 
     /** Reads a JSON object, and returns those of its fields that are texts. */
@@ -87,7 +78,7 @@ final class HttpSessionRequests {
             }
             return fields;
         } catch (IOException damaged) {
-            throw new HttpRefusal(BAD_REQUEST, "the request body is not a JSON object");
+            throw new HttpRefusal(HttpStatus.BAD_REQUEST, "the request body is not a JSON object");
         }
     }
 }

@@ -20,9 +20,6 @@ final class OtherSites {
     /** An address can't be had by a site that wants its own name to lead here. */
     private static final Pattern ADDRESS = Pattern.compile("\\[.*]|[0-9.]+");
 
-    private static final int FORBIDDEN = 403;
-    private static final int MISDIRECTED = 421;
-
     private final @Nullable Set<String> names;
 
     /** @param names host names that lead here; null for any name */
@@ -37,13 +34,13 @@ final class OtherSites {
         String host = headers.getFirst("Host");
         if (host != null && !isOurs(host.replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT))) {
             throw new HttpRefusal(
-                    MISDIRECTED,
+                    HttpStatus.MISDIRECTED,
                     "the Host header " + host + " is not allowed: if this port is reached by that name, add the name"
                             + " to http.names");
         }
         if (isFromElsewhere(exchange.method(), headers, host)) {
             throw new HttpRefusal(
-                    FORBIDDEN,
+                    HttpStatus.FORBIDDEN,
                     "cross-site request refused: only pages served by this port may send" + " requests to it");
         }
     }

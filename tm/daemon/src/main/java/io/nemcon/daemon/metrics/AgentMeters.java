@@ -2,20 +2,14 @@ package io.nemcon.daemon.metrics;
 
 import io.micrometer.core.instrument.Tags;
 import io.nemcon.agent.PreparedUse;
-import io.nemcon.agent.RecoveryWork;
 import io.nemcon.agent.UndoUse;
 import io.nemcon.agent.VitalSigns;
 import io.nemcon.agent.outbox.OutboxHealth;
-import io.nemcon.core.id.ResourceName;
 import io.nemcon.daemon.http.HttpRoute;
 import io.nemcon.wire.handshake.CertificateWatch;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The meters of a standalone agent: what it knows of each of its databases, and has done there. Thread-safe. */
 public final class AgentMeters {
@@ -24,8 +18,10 @@ public final class AgentMeters {
 
     private final Meters meters = new Meters(Tags.empty());
     private final Supplier<List<VitalSigns>> vitals;
-    private final OutboxMeters outboxes;
-    private final Map<ResourceName, VitalSigns> latest = new ConcurrentHashMap<>();
+    private final Supplier<List<OutboxHealth>> outboxes;
+    private final ResourceMeters<VitalSigns> database =
+            new ResourceMeters<>(meters, signs -> signs.resource().value());
+    private final ResourceMeters<OutboxHealth> outbox = new ResourceMeters<>(meters, OutboxHealth::resource);
 
     /**
      * @param vitals the health of every resource, as the agent's last rounds found it; never blocks
@@ -33,7 +29,10 @@ public final class AgentMeters {
      */
     public AgentMeters(Supplier<List<VitalSigns>> vitals, Supplier<List<OutboxHealth>> outboxes) {
         this.vitals = vitals;
-        this.outboxes = new OutboxMeters(meters, outboxes);
+        this.outboxes = outboxes;
+        addRecovery();
+        addDatabase();
+        addOutbox();
         ProcessMeters.bindTo(meters.registry());
     }
 
@@ -53,121 +52,83 @@ public final class AgentMeters {
     }
 
     private void refresh() {
-        outboxes.refresh();
-        for (VitalSigns signs : vitals.get()) {
-            if (latest.put(signs.resource(), signs) == null) {
-                addRecovery(signs.resource());
-                addDatabase(signs.resource());
-            }
-        }
+        outbox.refresh(outboxes.get());
+        database.refresh(vitals.get());
     }
 
-    private void addRecovery(ResourceName of) {
-        gauge(
-                of,
+    private void addRecovery() {
+        database.gauge(
                 "recovery.active",
-                "",
-                "1 while this agent is the database's active recovery" + " agent",
+                "1 while this agent is the database's active recovery agent",
                 now -> now.active() ? 1 : 0);
-        gauge(
-                of,
-                "recovery.healthy",
-                "",
-                "0 if recovery has a fault; /health describes it",
-                now -> now.isHealthy() ? 1 : 0);
-        gauge(
-                of,
+        database.gauge(
+                "recovery.healthy", "0 if recovery has a fault; /health describes it", now -> now.isHealthy() ? 1 : 0);
+        database.gauge(
                 "recovery.pending",
-                "",
                 "Branches of decided transactions that this agent has not finished yet",
                 VitalSigns::unfinished);
-        gauge(
-                of,
+        database.seconds(
                 "recovery.pending.age",
-                "seconds",
                 "Time since the transaction of the oldest unfinished branch was decided",
                 now -> seconds(now.oldestUnfinishedMs()));
-        gauge(
-                of,
+        database.seconds(
                 "recovery.scan.age",
-                "seconds",
                 "Time since this agent last read the list of prepared branches",
                 now -> seconds(now.scannedAgoMs()));
         String rounds = "Rounds of recovery";
-        counter(of, "recovery.rounds", rounds, RecoveryWork::rounds, "result", "ok");
-        counter(of, "recovery.rounds", rounds, RecoveryWork::roundsFailed, "result", "failed");
+        database.counter("recovery.rounds", rounds, now -> now.work().rounds(), "result", "ok");
+        database.counter("recovery.rounds", rounds, now -> now.work().roundsFailed(), "result", "failed");
         String finished = "Branches that crashed applications left, and this agent has finished";
-        counter(of, "recovery.finished", finished, RecoveryWork::committed, "outcome", "committed");
-        counter(of, "recovery.finished", finished, RecoveryWork::rolledBack, "outcome", "rolled_back");
+        database.counter("recovery.finished", finished, now -> now.work().committed(), "outcome", "committed");
+        database.counter("recovery.finished", finished, now -> now.work().rolledBack(), "outcome", "rolled_back");
     }
 
-    private void addDatabase(ResourceName of) {
-        ofPrepared(of, "prepared", "Prepared transactions of the whole database server", PreparedUse::prepared);
-        ofPrepared(
-                of,
+    private void addDatabase() {
+        database.gauge(
+                "prepared", "Prepared transactions of the whole database server", ofPrepared(PreparedUse::prepared));
+        database.gauge(
                 "prepared.limit",
                 "Prepared transactions that the server allows",
-                use -> use.hasLimit() ? use.limit() : Double.NaN);
-        gauge(
-                of,
+                ofPrepared(use -> use.hasLimit() ? use.limit() : Double.NaN));
+        database.seconds(
                 "prepared.age",
-                "seconds",
                 "Time since the group's oldest prepared branch was prepared",
                 now -> seconds(now.oldestPreparedMs()));
-        ofUndo(of, "undo.undecided", "", "Branches in undo mode that wait for the decision", UndoUse::undecided);
-        ofUndo(
-                of,
+        database.gauge(
+                "undo.undecided", "Branches in undo mode that wait for the decision", ofUndo(UndoUse::undecided));
+        database.seconds(
                 "undo.undecided.age",
-                "seconds",
                 "Age of the oldest undecided branch in undo mode",
-                use -> seconds(use.oldestUndecidedMs()));
-        ofUndo(
-                of,
+                ofUndo(use -> seconds(use.oldestUndecidedMs())));
+        database.gauge(
                 "undo.unclean",
-                "",
-                "Finished branches in undo mode that have not been cleaned up" + " yet",
-                UndoUse::unclean);
-        gauge(
-                of,
+                "Finished branches in undo mode that have not been cleaned up yet",
+                ofUndo(UndoUse::unclean));
+        database.seconds(
                 "redo.lag",
-                "seconds",
                 "Time since the redo log last contained all commits",
                 now -> seconds(now.work().redoBehindMs()));
     }
 
-    private void ofPrepared(ResourceName of, String name, String what, ToDoubleFunction<PreparedUse> value) {
-        part(of, name, "", what, VitalSigns::prepared, value);
+    private void addOutbox() {
+        outbox.gauge("outbox.active", "1 while this agent delivers the outbox messages", now -> now.active() ? 1 : 0);
+        outbox.gauge(
+                "outbox.healthy",
+                "0 if outbox delivery has a fault; the log describes it",
+                now -> now.isHealthy() ? 1 : 0);
+        outbox.gauge("outbox.waiting", "Messages that are not delivered yet", OutboxHealth::waiting);
+        outbox.gauge("outbox.failing", "Messages that were refused, and are tried again", OutboxHealth::failing);
+        outbox.seconds("outbox.lag", "Age of the oldest undelivered message", now -> now.oldestMs() / SECOND_MS);
+        outbox.counter("outbox.delivered", "Messages that this agent has delivered", OutboxHealth::delivered);
     }
 
-    private void ofUndo(ResourceName of, String name, String unit, String what, ToDoubleFunction<UndoUse> value) {
-        part(of, name, unit, what, VitalSigns::undo, value);
+    /** Not every database has this part of the report, or the next one. */
+    private static ToDoubleFunction<VitalSigns> ofPrepared(ToDoubleFunction<PreparedUse> value) {
+        return now -> now.prepared() instanceof PreparedUse use ? value.applyAsDouble(use) : Double.NaN;
     }
 
-    /** Makes a gauge of something that not every database has. */
-    private <T> void part(
-            ResourceName of,
-            String name,
-            String unit,
-            String what,
-            Function<VitalSigns, @Nullable T> part,
-            ToDoubleFunction<T> value) {
-        gauge(of, name, unit, what, now -> {
-            T there = part.apply(now);
-            return there == null ? Double.NaN : value.applyAsDouble(there);
-        });
-    }
-
-    private void gauge(ResourceName of, String name, String unit, String what, ToDoubleFunction<VitalSigns> value) {
-        meters.gauge(name, unit, what, () -> value.applyAsDouble(now(of)), "resource", of.value());
-    }
-
-    private void counter(
-            ResourceName of, String name, String what, Function<RecoveryWork, Long> count, String key, String value) {
-        meters.counted(name, what, () -> count.apply(now(of).work()), "resource", of.value(), key, value);
-    }
-
-    private VitalSigns now(ResourceName of) {
-        return latest.getOrDefault(of, VitalSigns.notOpen(of, ""));
+    private static ToDoubleFunction<VitalSigns> ofUndo(ToDoubleFunction<UndoUse> value) {
+        return now -> now.undo() instanceof UndoUse use ? value.applyAsDouble(use) : Double.NaN;
     }
 
     /** Returns not a number for a time that there is not. */

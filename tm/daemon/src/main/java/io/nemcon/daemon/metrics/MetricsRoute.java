@@ -4,37 +4,31 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.nemcon.daemon.http.HttpAnswer;
 import io.nemcon.daemon.http.HttpAsk;
 import io.nemcon.daemon.http.HttpRoute;
+import io.nemcon.daemon.http.HttpStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
-/** The page with all meters, in the text format of Prometheus. */
-final class MetricsRoute implements HttpRoute {
+/**
+ * The page with all meters, in the text format of Prometheus.
+ *
+ * @param refresh finds out what gauges show; called before each page
+ */
+record MetricsRoute(PrometheusMeterRegistry registry, Runnable refresh) implements HttpRoute {
 
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
-    private static final int OK = 200;
-    private static final int METHOD_NOT_ALLOWED = 405;
 
     /** Size of the page of a node with some applications. */
     private static final int BYTES = 64 * 1024;
 
-    private final PrometheusMeterRegistry registry;
-    private final Runnable refresh;
-
-    /** @param refresh finds out what gauges show; called before each page */
-    MetricsRoute(PrometheusMeterRegistry registry, Runnable refresh) {
-        this.registry = registry;
-        this.refresh = refresh;
-    }
-
     @Override
     public HttpAnswer answer(HttpAsk ask) throws IOException {
         if (!ask.method().equals("GET")) {
-            return HttpAnswer.text(METHOD_NOT_ALLOWED, "/metrics allows only GET\n")
+            return HttpAnswer.text(HttpStatus.NOT_ALLOWED, "/metrics allows only GET\n")
                     .withHeader("Allow", "GET");
         }
         refresh.run();
         ByteArrayOutputStream page = new ByteArrayOutputStream(BYTES);
         registry.scrape(page, TEXT);
-        return HttpAnswer.of(OK, TEXT, page.toByteArray());
+        return HttpAnswer.of(HttpStatus.OK, TEXT, page.toByteArray());
     }
 }

@@ -23,33 +23,17 @@ import javax.sql.DataSource;
  * <p>The direction is random too, but rows are always locked in the first database first. So there is no deadlock that
  * spans both databases.
  */
-final class RandomTransfers {
+record RandomTransfers(
+        UserTransaction transaction,
+        TransactionSynchronizationRegistry registry,
+        DataSource first,
+        DataSource second,
+        int accounts,
+        TellFile notes) {
 
     private static final int AMOUNT_MAX = 100;
     /** One transfer in this many is rolled back by the app itself, so that there are rollbacks to check. */
     private static final int GIVEN_UP_ONE_IN = 50;
-
-    private final UserTransaction transaction;
-    private final TransactionSynchronizationRegistry registry;
-    private final DataSource first;
-    private final DataSource second;
-    private final int accounts;
-    private final TellFile notes;
-
-    RandomTransfers(
-            UserTransaction transaction,
-            TransactionSynchronizationRegistry registry,
-            DataSource first,
-            DataSource second,
-            int accounts,
-            TellFile notes) {
-        this.transaction = transaction;
-        this.registry = registry;
-        this.first = first;
-        this.second = second;
-        this.accounts = accounts;
-        this.notes = notes;
-    }
 
     /**
      * Makes one transfer. Its outcome is in the notes when this returns.

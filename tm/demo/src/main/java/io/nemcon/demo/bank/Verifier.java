@@ -10,15 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Compares the transfers in the two databases with the apps' notes. To be run when nothing changes them any more. */
-public final class Verifier {
-
-    private final BankDatabase first;
-    private final BankDatabase second;
-
-    public Verifier(BankDatabase first, BankDatabase second) {
-        this.first = first;
-        this.second = second;
-    }
+public record Verifier(BankDatabase first, BankDatabase second) {
 
     /**
      * Reads both databases and compares them with the notes.

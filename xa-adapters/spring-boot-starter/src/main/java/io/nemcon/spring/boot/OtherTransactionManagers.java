@@ -23,7 +23,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -108,15 +107,10 @@ record OtherTransactionManagers(ConfigurableListableBeanFactory beans, Environme
         return manager instanceof JtaTransactionManager || JoiningManagers.hasJoined(manager);
     }
 
-    /** Whether it is a manager for JDBC, JPA or Hibernate. Those of brokers and other stores cannot join. */
+    /** Whether it is the manager of one database, or a chain with one. Those of brokers and other stores cannot join. */
     private static boolean isLocal(Object manager) {
-        if (manager instanceof ResourceTransactionManager local) {
-            Object resource = local.getResourceFactory();
-            return resource instanceof DataSource
-                    || ClassUtils.getAllInterfacesAsSet(resource).stream()
-                            .anyMatch(type -> type.getName().matches("(jakarta\\.persistence|org\\.hibernate)\\..*"));
-        }
-        return JoiningManagers.chainOf(manager).stream().anyMatch(OtherTransactionManagers::isLocal);
+        return JoiningManagers.isForOneDatabase(manager)
+                || JoiningManagers.chainOf(manager).stream().anyMatch(OtherTransactionManagers::isLocal);
     }
 
     private void reportDsTransactional() {

@@ -3,14 +3,13 @@ package io.nemcon.spring.boot;
 import io.nemcon.client.Nemcon;
 import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.node.GroupException;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 
 /**
@@ -18,7 +17,7 @@ import org.springframework.core.PriorityOrdered;
  * servers and listeners take work. A client that is created later, as a lazy bean, logs as it does without Spring.
  */
 final class StartupSummary
-        implements BeanPostProcessor, PriorityOrdered, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
+        implements EarlyPostProcessor, PriorityOrdered, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
     private static final int INCIDENTS_MAX = 10;
 
     private final BeanFactory beans;
@@ -28,11 +27,6 @@ final class StartupSummary
 
     StartupSummary(BeanFactory beans) {
         this.beans = beans;
-    }
-
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

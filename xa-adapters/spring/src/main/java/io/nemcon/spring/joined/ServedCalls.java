@@ -6,8 +6,6 @@ import jakarta.transaction.TransactionManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +32,8 @@ final class ServedCalls implements Synchronization {
     private final TransactionManager transactions;
     private final Transaction transaction;
     private final CallResources resources;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition returned = lock.newCondition();
 
-    /** Those that no thread has. Guarded by the lock, like the fields below. */
+    /** Those that no thread has. Guarded by this, like the fields below. */
     private final List<JoinedSynchronization> idle = new ArrayList<>(1);
 
     private int lent;
@@ -68,36 +64,27 @@ final class ServedCalls implements Synchronization {
         };
     }
 
-    private JoinedSynchronization borrow() {
-        lock.lock();
-        try {
-            awaitReturn(CALL_WAITS_NANOS, () -> lent == 0 || !idle.isEmpty());
-            lent++;
-            return idle.isEmpty() ? new JoinedSynchronization(transactions, transaction, resources) : idle.remove(0);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized JoinedSynchronization borrow() {
+        awaitReturn(CALL_WAITS_NANOS, () -> lent == 0 || !idle.isEmpty());
+        lent++;
+        return idle.isEmpty() ? new JoinedSynchronization(transactions, transaction, resources) : idle.remove(0);
     }
 
     /** Returns the outcome if the transaction has ended meanwhile. */
-    private @Nullable Integer giveBack(JoinedSynchronization borrowed) {
-        lock.lock();
-        try {
-            lent--;
-            if (outcome == null) {
-                idle.add(borrowed);
-            }
-            returned.signalAll();
-            return outcome;
-        } finally {
-            lock.unlock();
+    private synchronized @Nullable Integer giveBack(JoinedSynchronization borrowed) {
+        lent--;
+        if (outcome == null) {
+            idle.add(borrowed);
         }
+        notifyAll();
+        return outcome;
     }
 
-    private void awaitReturn(long nanos, BooleanSupplier enough) {
+    private synchronized void awaitReturn(long nanos, BooleanSupplier enough) {
+        long deadline = System.nanoTime() + nanos;
         try {
-            for (long left = nanos; left > 0 && !enough.getAsBoolean(); ) {
-                left = returned.awaitNanos(left);
+            for (long left = nanos; left > 0 && !enough.getAsBoolean(); left = deadline - System.nanoTime()) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -107,8 +94,7 @@ final class ServedCalls implements Synchronization {
     @Override
     public void beforeCompletion() {
         List<JoinedSynchronization> all;
-        lock.lock();
-        try {
+        synchronized (this) {
             awaitReturn(COMMIT_WAITS_NANOS, () -> lent == 0);
             if (lent > 0) {
                 throw new IllegalStateException(
@@ -116,17 +102,12 @@ final class ServedCalls implements Synchronization {
             }
             all = List.copyOf(idle);
             idle.clear();
-        } finally {
-            lock.unlock();
         }
         try {
             all.forEach(JoinedSynchronization::beforeCommit);
         } finally {
-            lock.lock();
-            try {
+            synchronized (this) {
                 idle.addAll(0, all);
-            } finally {
-                lock.unlock();
             }
         }
     }
@@ -134,27 +115,19 @@ final class ServedCalls implements Synchronization {
     @Override
     public void afterCompletion(int status) {
         List<JoinedSynchronization> all;
-        lock.lock();
-        try {
+        synchronized (this) {
             awaitReturn(ROLLBACK_WAITS_NANOS, () -> lent == 0);
             outcome = status;
             all = List.copyOf(idle);
             idle.clear();
-        } finally {
-            lock.unlock();
         }
         all.forEach(synchronization -> synchronization.afterCompletion(status));
         closeResourcesIfUnused();
     }
 
-    private void closeResourcesIfUnused() {
-        lock.lock();
-        try {
-            if (lent == 0) {
-                resources.close();
-            }
-        } finally {
-            lock.unlock();
+    private synchronized void closeResourcesIfUnused() {
+        if (lent == 0) {
+            resources.close();
         }
     }
 }

@@ -5,8 +5,10 @@ import io.nemcon.client.internal.RiskRegistry;
 import io.nemcon.client.risk.RiskKind;
 import io.nemcon.spring.failure.UnsafeBeanException;
 import io.nemcon.spring.routing.RoutedDataSource;
+import io.nemcon.spring.scope.Jpa;
 import io.nemcon.spring.scope.JtaUnit;
 import io.nemcon.spring.scope.WatchedEntityManager;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import io.nemcon.xa.NemconDataSource;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
@@ -24,27 +26,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * Makes the application's persistence units use JTA, and enlists the pools that only they know. A resource-local unit
  * never joins a JTA transaction, so its commits would succeed and write nothing. A unit stays local if it has a
  * transaction manager of its own that does not join.
  */
-public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+public final class PersistenceUnits implements EarlyPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistenceUnits.class);
 
     private static final String ASSUMES_MANUAL_COMMIT = "hibernate.connection.provider_disables_autocommit";
-    private static final boolean HAS_HIBERNATE =
-            ClassUtils.isPresent("org.hibernate.Session", PersistenceUnits.class.getClassLoader());
 
     private final ConfigurableListableBeanFactory beans;
     private final Enlistments enlistments;
@@ -60,12 +57,6 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
         this.managersJoin = managersJoin;
     }
 
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
-    }
-
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (!(bean instanceof LocalContainerEntityManagerFactoryBean unit)) {
@@ -77,7 +68,7 @@ public final class PersistenceUnits implements BeanPostProcessor, PriorityOrdere
             if (source != null) {
                 unit.setJtaDataSource(enlist(source, name));
             }
-            HibernateUnit hibernate = HAS_HIBERNATE ? new HibernateUnit(name, unit, beans, enlistments) : null;
+            HibernateUnit hibernate = Jpa.HAS_HIBERNATE ? new HibernateUnit(name, unit, beans, enlistments) : null;
             if (hibernate != null) {
                 hibernate.configure();
             }

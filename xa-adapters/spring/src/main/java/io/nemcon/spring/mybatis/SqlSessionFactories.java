@@ -2,6 +2,7 @@ package io.nemcon.spring.mybatis;
 
 import io.nemcon.client.Nemcon;
 import io.nemcon.spring.routing.Routers;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import org.apache.ibatis.executor.Executor;
 import org.apache.ibatis.plugin.Interceptor;
 import org.apache.ibatis.plugin.Invocation;
@@ -11,24 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.mybatis.spring.SqlSessionTemplate;
 import org.mybatis.spring.support.SqlSessionDaoSupport;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 
 /** Adds a {@link SessionInterceptor} to the sessions of each MyBatis session factory. */
-public final class SqlSessionFactories implements BeanPostProcessor, PriorityOrdered {
-
-    private final BeanFactory beans;
-
-    public SqlSessionFactories(BeanFactory beans) {
-        this.beans = beans;
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
-    }
+public record SqlSessionFactories(BeanFactory beans) implements EarlyPostProcessor, PriorityOrdered {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

@@ -8,7 +8,7 @@ public final class Jpa {
     public static final boolean IS_PRESENT = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
             && isPresent("jakarta.persistence.EntityManager");
 
-    static final boolean HAS_HIBERNATE = isPresent("org.hibernate.Session");
+    public static final boolean HAS_HIBERNATE = isPresent("org.hibernate.Session");
 
     private Jpa() {}
 

@@ -7,7 +7,9 @@ import io.nemcon.spring.jpa.CustomDialects;
 import io.nemcon.spring.jpa.Enlistments;
 import io.nemcon.spring.jpa.PersistenceUnits;
 import io.nemcon.spring.jpa.SharedConnections;
+import io.nemcon.spring.scope.Jpa;
 import io.nemcon.spring.scope.JtaUnit;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import java.util.ArrayList;
@@ -16,27 +18,23 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /**
  * Implements {@code nemcon.transaction-managers=join}: replaces each JPA and JDBC transaction manager of the application,
  * under its name and its class, by a {@link JoinedManager}. Managers of brokers and other stores stay as they are.
  */
-public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered {
+public final class JoiningManagers implements EarlyPostProcessor, PriorityOrdered {
 
     private static final String CHAIN = "org.springframework.data.transaction.ChainedTransactionManager";
     private static final String CHAIN_FIELD = "transactionManagers";
-    private static final boolean HAS_JPA = ClassUtils.isPresent(
-                    "org.springframework.orm.jpa.JpaTransactionManager", JoiningManagers.class.getClassLoader())
-            && ClassUtils.isPresent("jakarta.persistence.EntityManager", JoiningManagers.class.getClassLoader());
 
     private final ListableBeanFactory beans;
     private final Enlistments enlistments;
@@ -54,10 +52,13 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
         return manager instanceof ManagerAdapter || chainOf(manager).stream().anyMatch(JoinedManager.class::isInstance);
     }
 
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
+    /** Whether it is a manager for JDBC, JPA or Hibernate, and not for a broker or another store. */
+    public static boolean isForOneDatabase(Object manager) {
+        return manager instanceof ResourceTransactionManager local
+                && (local.getResourceFactory() instanceof DataSource
+                        || ClassUtils.getAllInterfacesAsSet(local.getResourceFactory()).stream()
+                                .anyMatch(type ->
+                                        type.getName().matches("(jakarta\\.persistence|org\\.hibernate)\\..*")));
     }
 
     @Override
@@ -72,7 +73,7 @@ public final class JoiningManagers implements BeanPostProcessor, PriorityOrdered
         if (manager instanceof DataSourceTransactionManager jdbc) {
             return joinJdbc(jdbc, name);
         }
-        if (HAS_JPA && WithJpa.isJpa(manager)) {
+        if (Jpa.IS_PRESENT && WithJpa.isJpa(manager)) {
             return WithJpa.join(this, manager, name);
         }
         if (manager.getClass().getSimpleName().equals("HibernateTransactionManager")) {

@@ -20,15 +20,7 @@ import javax.sql.DataSource;
  * <p>So nothing in the database keeps two processes apart that write at the same time: both would read 100 and write
  * 99. The lock does, and the commit depends on it.
  */
-final class Cashier {
-
-    private final LockingTransaction tx;
-    private final DataSource bank;
-
-    Cashier(LockingTransaction tx, DataSource bank) {
-        this.tx = tx;
-        this.bank = bank;
-    }
+record Cashier(LockingTransaction tx, DataSource bank) {
 
     /** Opens an account. */
     static void open(DataSource plain, int account, int balance) throws SQLException {

@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +36,16 @@ final class HttpService implements AutoCloseable {
 
     static NemconDataSource dataSource(Nemcon nemcon, BankLogin login) throws SQLException {
         return login.dataSource(nemcon).maximumPoolSize(2 * THREADS).build();
+    }
+
+    /** Runs a statement with these parameters, and returns the number of rows that it has changed. */
+    static int update(Connection connection, String sql, int... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setInt(i + 1, parameters[i]);
+            }
+            return statement.executeUpdate();
+        }
     }
 
     /** Starts to listen on the loopback address. */

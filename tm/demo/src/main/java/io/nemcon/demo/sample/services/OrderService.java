@@ -17,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -88,13 +87,9 @@ final class OrderService implements RequestHandler {
     }
 
     private void write(int id, int item, int customer) throws SQLException {
-        try (Connection connection = orders.getConnection();
-                PreparedStatement insert =
-                        connection.prepareStatement("INSERT INTO orders (id, item, customer) VALUES (?, ?, ?)")) {
-            insert.setInt(1, id);
-            insert.setInt(2, item);
-            insert.setInt(3, customer);
-            insert.executeUpdate();
+        try (Connection connection = orders.getConnection()) {
+            HttpService.update(
+                    connection, "INSERT INTO orders (id, item, customer) VALUES (?, ?, ?)", id, item, customer);
         }
     }
 

@@ -3,18 +3,11 @@ package io.nemcon.demo.sample.services;
 import com.sun.net.httpserver.HttpExchange;
 import io.nemcon.fixtures.database.PlainSql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /** Takes one piece of an item from stock, {@code /take?id=..&item=..}: always as part of the order's transaction. */
-final class StockService implements RequestHandler {
-
-    private final DataSource stock;
-
-    StockService(DataSource stock) {
-        this.stock = stock;
-    }
+record StockService(DataSource stock) implements RequestHandler {
 
     static void createTables(DataSource plain, int items, int pieces) throws SQLException {
         PlainSql.execute(
@@ -28,17 +21,12 @@ final class StockService implements RequestHandler {
     public String answer(HttpExchange request) throws SQLException, ServiceException {
         int id = Integer.parseInt(HttpService.parameter(request, "id"));
         int item = Integer.parseInt(HttpService.parameter(request, "item"));
-        try (Connection connection = stock.getConnection();
-                PreparedStatement take = connection.prepareStatement(
-                        "UPDATE stock SET pieces = pieces - 1 WHERE item = ? AND pieces > 0");
-                PreparedStatement note = connection.prepareStatement("INSERT INTO taken (id, item) VALUES (?, ?)")) {
-            take.setInt(1, item);
-            if (take.executeUpdate() == 0) {
+        try (Connection connection = stock.getConnection()) {
+            String take = "UPDATE stock SET pieces = pieces - 1 WHERE item = ? AND pieces > 0";
+            if (HttpService.update(connection, take, item) == 0) {
                 throw new ServiceException(409, "nothing is left of item " + item);
             }
-            note.setInt(1, id);
-            note.setInt(2, item);
-            note.executeUpdate();
+            HttpService.update(connection, "INSERT INTO taken (id, item) VALUES (?, ?)", id, item);
         }
         return "taken";
     }

@@ -1,6 +1,7 @@
 package io.nemcon.spring.boot.cloud;
 
 import io.nemcon.client.Nemcon;
+import io.nemcon.spring.boot.services.AtShutdown;
 import io.nemcon.spring.boot.services.ServicesAutoConfiguration;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -104,9 +105,10 @@ public class CloudAutoConfiguration {
                     registry, registration, properties, new ActuatorHealth(beans, properties), events);
         }
 
+        /** Takes the instance out of rotation before the application begins to refuse new transactions. */
         @Bean
-        DrainRegistrationFirst nemconDrainRegistrationFirst(ApplicationContext context, AutoRegistration registration) {
-            return new DrainRegistrationFirst(context, registration);
+        AtShutdown nemconDrainRegistrationFirst(ApplicationContext context, AutoRegistration registration) {
+            return new AtShutdown(context, Ordered.HIGHEST_PRECEDENCE, registration::stop);
         }
     }
 }

@@ -6,18 +6,10 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /** Finds instances in the client's local copy of the registry. Only the first lookup of a service waits. Thread-safe. */
-final class NemconDiscoveryClient implements DiscoveryClient {
+record NemconDiscoveryClient(WatchedServices services, ServiceNames names) implements DiscoveryClient {
 
     /** Comes after instances that are listed in the application's properties, and after other registries. */
     static final int ORDER = DEFAULT_ORDER + 1;
-
-    private final WatchedServices services;
-    private final ServiceNames names;
-
-    NemconDiscoveryClient(WatchedServices services, ServiceNames names) {
-        this.services = services;
-        this.names = names;
-    }
 
     @Override
     public String description() {

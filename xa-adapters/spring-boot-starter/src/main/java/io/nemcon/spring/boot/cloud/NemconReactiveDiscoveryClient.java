@@ -8,15 +8,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /** Like {@link NemconDiscoveryClient}, but never waits for the group on the subscriber's thread. Thread-safe. */
-final class NemconReactiveDiscoveryClient implements ReactiveDiscoveryClient {
-
-    private final WatchedServices services;
-    private final ServiceNames names;
-
-    NemconReactiveDiscoveryClient(WatchedServices services, ServiceNames names) {
-        this.services = services;
-        this.names = names;
-    }
+record NemconReactiveDiscoveryClient(WatchedServices services, ServiceNames names) implements ReactiveDiscoveryClient {
 
     @Override
     public String description() {

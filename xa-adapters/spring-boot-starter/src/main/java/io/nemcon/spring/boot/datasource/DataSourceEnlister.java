@@ -26,7 +26,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -45,7 +44,6 @@ public final class DataSourceEnlister {
     private final ConfiguredDatabases databases;
     private final ResourceNames names;
     private final Routers routers;
-    private final ReentrantLock enlisting = new ReentrantLock();
 
     /** What stands in for each data source that was seen; the data source itself if it stays as it is. */
     private final Map<DataSource, DataSource> known = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -66,18 +64,13 @@ public final class DataSourceEnlister {
      *
      * @param name of its bean, followed by its key if it is the target of a router
      */
-    DataSource enlist(DataSource source, String name) {
-        enlisting.lock();
-        try {
-            DataSource enlisted = known.get(source);
-            if (enlisted == null) {
-                enlisted = choose(source, name);
-                known.put(source, enlisted);
-            }
-            return enlisted;
-        } finally {
-            enlisting.unlock();
+    synchronized DataSource enlist(DataSource source, String name) {
+        DataSource enlisted = known.get(source);
+        if (enlisted == null) {
+            enlisted = choose(source, name);
+            known.put(source, enlisted);
         }
+        return enlisted;
     }
 
     /** Whether the application has set {@code enlist=false} for it, or for the data source that it wraps. */

@@ -9,6 +9,7 @@ import io.nemcon.spring.boot.risk.BeanWatcher;
 import io.nemcon.spring.failure.UnsafeBeanException;
 import io.nemcon.spring.jpa.Enlistments;
 import io.nemcon.spring.routing.Routers;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import io.nemcon.xa.NemconDataSource;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -29,7 +29,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
  * would commit by itself, and no rollback would reach it. They stay as they are if the application's own transaction
  * managers are in charge. Runs before post-processors that decorate data sources.
  */
-public final class OwnDataSources extends BeanWatcher implements Enlistments, PriorityOrdered {
+public final class OwnDataSources extends BeanWatcher implements EarlyPostProcessor, Enlistments, PriorityOrdered {
 
     private final ConfigurableListableBeanFactory beans;
 
@@ -47,11 +47,6 @@ public final class OwnDataSources extends BeanWatcher implements Enlistments, Pr
         super(RiskKind.CONNECTION_OUTSIDE_TRANSACTION, beans);
         this.beans = beans;
         this.joinsManagers = joinsManagers;
-    }
-
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

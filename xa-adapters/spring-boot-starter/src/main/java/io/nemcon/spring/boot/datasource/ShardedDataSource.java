@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -47,7 +46,6 @@ final class ShardedDataSource {
 
     private final Map<DataSource, String> unitOfPool = new IdentityHashMap<>();
     private final AtomicInteger replacements = new AtomicInteger();
-    private final ReentrantLock enlisting = new ReentrantLock();
 
     private ShardedDataSource(DataSource logical, Nemcon nemcon, BiFunction<DataSource, String, DataSource> enlister) {
         this.logical = logical;
@@ -134,22 +132,17 @@ final class ShardedDataSource {
         return connection;
     }
 
-    private void enlistNewUnits(Connection connection) throws SQLException {
-        enlisting.lock();
-        try {
-            for (Map.Entry<String, Object> unit : unitsOf(connection).entrySet()) {
-                if (!enlistedUnits.contains(unit.getValue())) {
-                    Object enlisted = enlist(unit.getKey(), unit.getValue());
-                    unit.setValue(enlisted);
-                    enlistedUnits.add(enlisted);
-                    replacements.incrementAndGet();
-                    if (unitsOf(connection).get(unit.getKey()) != enlisted) {
-                        throw unsupportedVersion(null);
-                    }
+    private synchronized void enlistNewUnits(Connection connection) throws SQLException {
+        for (Map.Entry<String, Object> unit : unitsOf(connection).entrySet()) {
+            if (!enlistedUnits.contains(unit.getValue())) {
+                Object enlisted = enlist(unit.getKey(), unit.getValue());
+                unit.setValue(enlisted);
+                enlistedUnits.add(enlisted);
+                replacements.incrementAndGet();
+                if (unitsOf(connection).get(unit.getKey()) != enlisted) {
+                    throw unsupportedVersion(null);
                 }
             }
-        } finally {
-            enlisting.unlock();
         }
     }
 

@@ -7,6 +7,7 @@ import static org.springframework.jms.listener.DefaultMessageListenerContainer.C
 
 import io.nemcon.jms.NemconConnectionFactory;
 import io.nemcon.jms.TransactionalConnectionFactory;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import io.nemcon.spring.transaction.JoiningManagers;
 import io.nemcon.spring.transaction.SpringTransactionManager;
 import jakarta.jms.ConnectionFactory;
@@ -21,9 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessor;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
@@ -44,7 +43,7 @@ import org.springframework.util.ReflectionUtils;
  * <p>So such a container is made to keep its consumer. If the broker takes part in transactions, the consumer is
  * enlisted in each of them. With any other broker it receives in local transactions, as it does without Nemcon.
  */
-final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifecycle {
+final class ListenerContainers implements EarlyPostProcessor, SmartLifecycle {
 
     private static final String BOOTS_CONFIGURER = "DefaultJmsListenerContainerFactoryConfigurer";
     private static final String TRANSACTED = "spring.jms.listener.session.transacted";
@@ -67,12 +66,6 @@ final class ListenerContainers implements BeanPostProcessor, Ordered, SmartLifec
     ListenerContainers(ListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     /** Looks at the cache level now, because the initialization replaces the default with CACHE_NONE. */

@@ -25,7 +25,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
  * either processed or sent to a retry or dead-letter topic, and that once. While the offsets can't be read or stored, the
  * handler gives no record up. Thread-safe.
  */
-final class ErrorHandlerAdvice implements MethodInterceptor {
+record ErrorHandlerAdvice(RecordTransactions transactions, CommonErrorHandler handler) implements MethodInterceptor {
 
     /** Each begins with the failure, the records, the consumer and the container. */
     private static final Set<String> HANDLING =
@@ -35,14 +35,6 @@ final class ErrorHandlerAdvice implements MethodInterceptor {
     private static final int TIMEOUT_SECONDS = (int) Duration.ofHours(1).toSeconds();
 
     private static final long PAUSE_MS = 1_000;
-
-    private final RecordTransactions transactions;
-    private final CommonErrorHandler handler;
-
-    ErrorHandlerAdvice(RecordTransactions transactions, CommonErrorHandler handler) {
-        this.transactions = transactions;
-        this.handler = handler;
-    }
 
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

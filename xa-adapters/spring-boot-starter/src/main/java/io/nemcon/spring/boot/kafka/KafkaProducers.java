@@ -19,7 +19,7 @@ import org.springframework.kafka.core.ProducerPostProcessor;
 import org.springframework.kafka.core.RoutingKafkaTemplate;
 
 /** Makes the producers of the application's factories and templates write to the outbox in transactions. Thread-safe. */
-final class KafkaProducers implements BeanPostProcessor {
+record KafkaProducers(ListableBeanFactory beans) implements BeanPostProcessor {
 
     /** What has been applied before a record is in the outbox, or is for the delivery to choose. */
     private static final Set<String> NOT_FOR_DELIVERY = Set.of(
@@ -34,12 +34,6 @@ final class KafkaProducers implements BeanPostProcessor {
             ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
             ProducerConfig.MAX_BLOCK_MS_CONFIG,
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG);
-
-    private final ListableBeanFactory beans;
-
-    KafkaProducers(ListableBeanFactory beans) {
-        this.beans = beans;
-    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

@@ -23,15 +23,9 @@ import org.springframework.transaction.UnexpectedRollbackException;
  * Calls a listener with the records that are not processed yet, in a transaction that also stores their offsets. The offsets
  * are written last, so the listener's methods can still choose an isolation level and take locks. Thread-safe.
  */
-final class ListenerAdvice implements MethodInterceptor {
+record ListenerAdvice(RecordTransactions transactions) implements MethodInterceptor {
 
     private static final int ARGUMENTS = 3;
-
-    private final RecordTransactions transactions;
-
-    ListenerAdvice(RecordTransactions transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

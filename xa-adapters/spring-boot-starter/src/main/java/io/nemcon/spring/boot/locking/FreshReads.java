@@ -4,6 +4,7 @@ import io.nemcon.client.Nemcon;
 import io.nemcon.client.jta.TransactionControl;
 import io.nemcon.client.lock.LockException;
 import io.nemcon.spring.scope.BoundResource;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.SystemException;
@@ -11,8 +12,6 @@ import jakarta.transaction.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mybatis.spring.SqlSessionHolder;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -22,7 +21,7 @@ import org.springframework.util.ClassUtils;
  * Keeps the sessions that Spring has bound to a thread from answering with what they read before that thread got a
  * lock. The nested classes are loaded only if the application has their library. Thread-safe.
  */
-final class FreshReads implements BeanPostProcessor, PriorityOrdered {
+final class FreshReads implements EarlyPostProcessor, PriorityOrdered {
 
     private final boolean hasMyBatis =
             isPresent("org.mybatis.spring.SqlSessionHolder") && isPresent("org.apache.ibatis.session.SqlSession");
@@ -32,12 +31,6 @@ final class FreshReads implements BeanPostProcessor, PriorityOrdered {
 
     private static boolean isPresent(String type) {
         return ClassUtils.isPresent(type, FreshReads.class.getClassLoader());
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

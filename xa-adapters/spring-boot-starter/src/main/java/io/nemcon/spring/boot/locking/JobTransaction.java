@@ -21,7 +21,8 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
  * transaction, so that the method can still take other locks before the transaction has a snapshot. The row is written
  * last, so that an instance that is paused in the method holds no row lock on it.
  */
-final class JobTransaction {
+record JobTransaction(
+        JobMethod job, ScheduleTable table, PlatformTransactionManager manager, LockingTransaction locks) {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobTransaction.class);
 
@@ -30,18 +31,6 @@ final class JobTransaction {
 
     private static final TransactionDefinition SUSPENDED =
             new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
-
-    private final JobMethod job;
-    private final ScheduleTable table;
-    private final PlatformTransactionManager manager;
-    private final LockingTransaction locks;
-
-    JobTransaction(JobMethod job, ScheduleTable table, PlatformTransactionManager manager, LockingTransaction locks) {
-        this.job = job;
-        this.table = table;
-        this.manager = manager;
-        this.locks = locks;
-    }
 
     String name() {
         return job.name();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It is the application's table, so its name lacks the prefix {@code nemcon_}: on MariaDB and MySQL the undo log
  * takes such tables for its own, does not guard them, and drops them when it is uninstalled.
  */
-final class ScheduleTable {
+record ScheduleTable(DataSource source, ScheduleDialect dialect) {
 
     /**
      * A job's progress.
@@ -26,14 +26,6 @@ final class ScheduleTable {
      * @param now the time of the database
      */
     record Progress(Instant last, Instant now) {}
-
-    private final DataSource source;
-    private final ScheduleDialect dialect;
-
-    private ScheduleTable(DataSource source, ScheduleDialect dialect) {
-        this.source = source;
-        this.dialect = dialect;
-    }
 
     /** Creates the table if it is missing. The thread must have no transaction. */
     static ScheduleTable open(DataSource source) throws SQLException {

@@ -2,6 +2,7 @@ package io.nemcon.spring.boot.migration;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.nemcon.spring.boot.failure.DatabaseRefusedException;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,9 +19,7 @@ import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -28,7 +27,7 @@ import org.springframework.util.ClassUtils;
  * their first change, and installs the log for the {@code undo-tables} when they have run. Used by the thread that
  * starts the application.
  */
-public final class BootMigrations implements BeanPostProcessor, Ordered {
+public final class BootMigrations implements EarlyPostProcessor {
 
     /** The beans that migrate when they are initialized. Their names are the same in Spring Boot 3 and 4. */
     private static final String FLYWAY = "flywayInitializer";
@@ -70,12 +69,6 @@ public final class BootMigrations implements BeanPostProcessor, Ordered {
     /** @param owner opens a pool of the tables' owner that takes no part in transactions */
     public void guard(String resource, String prefix, Supplier<HikariDataSource> owner, List<String> tables) {
         database = new Database(resource, prefix, owner, tables);
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

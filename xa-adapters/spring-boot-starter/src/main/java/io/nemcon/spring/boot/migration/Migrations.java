@@ -20,13 +20,7 @@ import org.springframework.util.ClassUtils;
  * Migrates a database's tables before anybody uses it, and outside of transactions. Spring
  * Boot's own Flyway and Liquibase migrate the primary database only.
  */
-public final class Migrations {
-
-    private final ResourceLoader files;
-
-    public Migrations(ResourceLoader files) {
-        this.files = files;
-    }
+public record Migrations(ResourceLoader files) {
 
     /**
      * Runs Flyway if it has settings, and Liquibase if it has a change log.

@@ -10,15 +10,7 @@ import org.springframework.core.env.Environment;
  * Reserves the application's messages for its own deliveries as soon as the client exists. Beans may send messages
  * during their initialization, long before the deliveries start, and no standalone agent may take these.
  */
-final class OwnerAssignment implements BeanPostProcessor {
-
-    private final Environment environment;
-    private final ListableBeanFactory beans;
-
-    OwnerAssignment(Environment environment, ListableBeanFactory beans) {
-        this.environment = environment;
-        this.beans = beans;
-    }
+record OwnerAssignment(Environment environment, ListableBeanFactory beans) implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

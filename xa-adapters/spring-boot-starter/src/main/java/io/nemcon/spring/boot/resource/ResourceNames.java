@@ -7,7 +7,7 @@ import org.springframework.core.env.Environment;
  * Names for databases and brokers that have none of their own. They are made from the application's name, so that two
  * applications with one database each can share a group.
  */
-public final class ResourceNames {
+public record ResourceNames(Environment environment) {
 
     /** The name of the bean of an application's only database, as in Spring Boot. */
     public static final String ONLY_DATA_SOURCE = "dataSource";
@@ -18,12 +18,6 @@ public final class ResourceNames {
 
     /** Characters of a bean's name that a resource's name keeps. A hash stands for the rest. */
     private static final int BEAN_LENGTH_MAX = 36;
-
-    private final Environment environment;
-
-    public ResourceNames(Environment environment) {
-        this.environment = environment;
-    }
 
     /** Returns the name of the application's only database. */
     public String database() {

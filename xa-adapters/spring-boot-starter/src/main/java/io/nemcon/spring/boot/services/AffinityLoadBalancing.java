@@ -4,6 +4,7 @@ import io.nemcon.client.context.NumberedCall;
 import io.nemcon.client.context.Receipt;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.InstanceAffinity;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.function.Supplier;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
@@ -23,7 +23,6 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
-import org.springframework.core.Ordered;
 import org.springframework.http.client.ClientHttpResponse;
 import reactor.core.publisher.Mono;
 
@@ -32,16 +31,10 @@ import reactor.core.publisher.Mono;
  * balancers and instance suppliers stay as they are, and choose the instance for a transaction's first call.
  * Thread-safe.
  */
-record AffinityLoadBalancing(Supplier<CalledServices> called) implements BeanPostProcessor, Ordered {
+record AffinityLoadBalancing(Supplier<CalledServices> called) implements EarlyPostProcessor {
 
     /** How often a load balancer is asked for an instance that the call has not tried yet. */
     private static final int CHOICES_MAX = 256;
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
-    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {

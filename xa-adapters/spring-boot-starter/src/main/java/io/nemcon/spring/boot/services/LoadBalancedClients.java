@@ -1,29 +1,19 @@
 package io.nemcon.spring.boot.services;
 
 import io.nemcon.services.CalledServices;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.util.function.BiConsumer;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.core.Ordered;
 
 /**
  * Makes the {@code @LoadBalanced} beans of one type propagate transactions. Applications usually create these beans
  * without Spring Boot's customizers. This post-processor is ordered and Spring Cloud's are not, so the transaction is
  * added before the load balancer replaces the service's name, which is what {@code nemcon.services.called} lists.
  */
-final class LoadBalancedClients<T> implements BeanPostProcessor, Ordered {
-
-    private final ConfigurableListableBeanFactory beans;
-    private final Class<T> type;
-    private final BiConsumer<T, CalledServices> addPropagation;
-
-    LoadBalancedClients(
-            ConfigurableListableBeanFactory beans, Class<T> type, BiConsumer<T, CalledServices> addPropagation) {
-        this.beans = beans;
-        this.type = type;
-        this.addPropagation = addPropagation;
-    }
+record LoadBalancedClients<T>(
+        ConfigurableListableBeanFactory beans, Class<T> type, BiConsumer<T, CalledServices> addPropagation)
+        implements EarlyPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
@@ -33,10 +23,5 @@ final class LoadBalancedClients<T> implements BeanPostProcessor, Ordered {
             addPropagation.accept(type.cast(bean), beans.getBean(CalledServices.class));
         }
         return bean;
-    }
-
-    @Override
-    public int getOrder() {
-        return LOWEST_PRECEDENCE;
     }
 }

@@ -3,13 +3,10 @@ package io.nemcon.spring.boot.services;
 import io.nemcon.spring.failure.UnsafeBeanException;
 import io.nemcon.spring.transaction.JoiningManagers;
 import java.util.Map;
-import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.transaction.support.ResourceTransactionManager;
-import org.springframework.util.ClassUtils;
 
 /** Stops a service that is to join transactions, if its {@code @Transactional} methods would commit by themselves. */
 record LocalManagerCheck(ListableBeanFactory beans) implements SmartInitializingSingleton {
@@ -24,7 +21,7 @@ record LocalManagerCheck(ListableBeanFactory beans) implements SmartInitializing
         }
         all.forEach((name, manager) -> {
             if ((used == null || used.equals(manager))
-                    && isForOneDatabase(manager)
+                    && JoiningManagers.isForOneDatabase(manager)
                     && !JoiningManagers.hasJoined(manager)) {
                 throw new UnsafeBeanException(
                         "nemcon.services.join is set, but the transaction manager '" + name + "' is a "
@@ -34,15 +31,5 @@ record LocalManagerCheck(ListableBeanFactory beans) implements SmartInitializing
                                 + "', so that Nemcon's transaction manager is used, or set nemcon.transaction-managers=join.");
             }
         });
-    }
-
-    /** The managers for JDBC, JPA and Hibernate. Those for brokers and other stores leave the databases to Nemcon. */
-    private static boolean isForOneDatabase(TransactionManager manager) {
-        return manager instanceof ResourceTransactionManager local
-                && (local.getResourceFactory() instanceof DataSource
-                        || ClassUtils.getAllInterfacesAsSet(local.getResourceFactory()).stream()
-                                .map(Class::getName)
-                                .anyMatch(type ->
-                                        type.startsWith("jakarta.persistence.") || type.startsWith("org.hibernate.")));
     }
 }

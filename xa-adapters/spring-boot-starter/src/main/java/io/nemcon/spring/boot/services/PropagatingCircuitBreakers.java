@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.services;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.ThreadHandOff;
 import io.nemcon.spring.failure.UnsafeBeanException;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -16,9 +17,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -27,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
  * factories are proxied, because executors and bulkheads belong to the application and differ between implementations.
  * Spring Cloud's types are used by their names, so that the starter does not depend on a version of it. Thread-safe.
  */
-final class PropagatingCircuitBreakers implements BeanPostProcessor, Ordered, SmartInitializingSingleton {
+final class PropagatingCircuitBreakers implements EarlyPostProcessor, SmartInitializingSingleton {
 
     static final String FACTORY = "org.springframework.cloud.client.circuitbreaker.CircuitBreakerFactory";
     private static final String BREAKER = "org.springframework.cloud.client.circuitbreaker.CircuitBreaker";
@@ -43,12 +42,6 @@ final class PropagatingCircuitBreakers implements BeanPostProcessor, Ordered, Sm
         this.factoryType = ClassUtils.resolveClassName(FACTORY, beans.getBeanClassLoader());
         this.breakerType = ClassUtils.resolveClassName(BREAKER, beans.getBeanClassLoader());
         this.called = SingletonSupplier.of(() -> beans.getBean(CalledServices.class));
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.nemcon.spring.boot.services;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.spring.PropagatingRequests;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Objects;
@@ -13,9 +14,7 @@ import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.core.Ordered;
 import org.springframework.http.client.ClientHttpRequest;
 import org.springframework.http.client.ClientHttpRequestInitializer;
 import org.springframework.util.ReflectionUtils;
@@ -28,7 +27,7 @@ import org.springframework.web.client.RestTemplate;
  * transaction. It adds an initializer, because an interceptor would make the client buffer its request bodies.
  * Thread-safe.
  */
-final class RestClientCheck implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+final class RestClientCheck implements EarlyPostProcessor, SmartInitializingSingleton {
 
     private static final String DEFAULT_CLIENT = "org.springframework.web.client.DefaultRestClient";
     private static final String INTERCEPTED_REQUEST = "org.springframework.http.client.InterceptingClientHttpRequest";
@@ -44,12 +43,6 @@ final class RestClientCheck implements BeanPostProcessor, SmartInitializingSingl
         this.beans = beans;
         this.applicationPackages =
                 AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of();
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -54,9 +54,13 @@ public class ServicesAutoConfiguration {
         };
     }
 
+    /**
+     * Lets the joined transactions finish, which may need further calls, before the servers and Dubbo stop. Only Nemcon's
+     * own service registration comes earlier, so that callers have stopped choosing this instance.
+     */
     @Bean
-    DrainAtShutdown nemconDrainAtShutdown(ApplicationContext context, Nemcon nemcon) {
-        return new DrainAtShutdown(context, nemcon.propagation());
+    AtShutdown nemconDrainAtShutdown(ApplicationContext context, Nemcon nemcon) {
+        return new AtShutdown(context, Ordered.HIGHEST_PRECEDENCE + 1, nemcon.propagation()::drain);
     }
 
     @Bean
@@ -146,35 +150,31 @@ public class ServicesAutoConfiguration {
         @ConditionalOnMissingBean(name = "nemconTransactionFilter")
         FilterRegistrationBean<TransactionFilter> nemconTransactionFilter(
                 Nemcon nemcon, ServicesProperties properties) {
-            FilterRegistrationBean<TransactionFilter> filter = new FilterRegistrationBean<>(
-                    properties.join() == Join.REQUIRED
-                            ? TransactionFilter.required(nemcon.propagation())
-                            : TransactionFilter.supported(nemcon.propagation()));
-            filter.setUrlPatterns(properties.joinPaths());
-            filter.setDispatcherTypes(DispatcherType.REQUEST);
-            filter.setOrder(Ordered.LOWEST_PRECEDENCE - 10);
-            return filter;
+            TransactionFilter filter = properties.join() == Join.REQUIRED
+                    ? TransactionFilter.required(nemcon.propagation())
+                    : TransactionFilter.supported(nemcon.propagation());
+            return onJoinPaths(filter, Ordered.LOWEST_PRECEDENCE - 10, properties);
         }
 
         @Bean
         FilterRegistrationBean<UnlistedHeaders> nemconUnlistedHeaders(ServicesProperties properties) {
-            FilterRegistrationBean<UnlistedHeaders> filter = new FilterRegistrationBean<>(new UnlistedHeaders());
-            filter.setUrlPatterns(properties.joinPaths());
-            filter.setDispatcherTypes(DispatcherType.REQUEST);
-            filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
-            return filter;
+            return onJoinPaths(new UnlistedHeaders(), Ordered.HIGHEST_PRECEDENCE, properties);
         }
 
         /** Runs inside of the transaction. */
         @Bean
         FilterRegistrationBean<FailedCallsRollBack> nemconServerErrorsRollBack(
                 Nemcon nemcon, ServicesProperties properties) {
-            FilterRegistrationBean<FailedCallsRollBack> filter =
-                    new FilterRegistrationBean<>(new FailedCallsRollBack(nemcon));
-            filter.setUrlPatterns(properties.joinPaths());
-            filter.setDispatcherTypes(DispatcherType.REQUEST);
-            filter.setOrder(Ordered.LOWEST_PRECEDENCE - 9);
-            return filter;
+            return onJoinPaths(new FailedCallsRollBack(nemcon), Ordered.LOWEST_PRECEDENCE - 9, properties);
+        }
+
+        private static <F extends Filter> FilterRegistrationBean<F> onJoinPaths(
+                F filter, int order, ServicesProperties properties) {
+            FilterRegistrationBean<F> registration = new FilterRegistrationBean<>(filter);
+            registration.setUrlPatterns(properties.joinPaths());
+            registration.setDispatcherTypes(DispatcherType.REQUEST);
+            registration.setOrder(order);
+            return registration;
         }
     }
 

@@ -3,13 +3,12 @@ package io.nemcon.spring.boot.services;
 import io.nemcon.client.context.TransactionContext;
 import io.nemcon.services.CalledServices;
 import io.nemcon.services.webflux.PropagatingWebClient;
+import io.nemcon.spring.support.EarlyPostProcessor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.Ordered;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
@@ -20,7 +19,7 @@ import reactor.core.publisher.Mono;
 /**
  * Refuses the modifying requests that a {@code WebClient} sends to a named service without the transaction. Thread-safe.
  */
-final class WebClientCheck implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+final class WebClientCheck implements EarlyPostProcessor, SmartInitializingSingleton {
 
     private static final String DEFAULT_CLIENT = "org.springframework.web.reactive.function.client.DefaultWebClient";
 
@@ -39,12 +38,6 @@ final class WebClientCheck implements BeanPostProcessor, SmartInitializingSingle
 
     WebClientCheck(BeanFactory beans) {
         this.beans = beans;
-    }
-
-    /** Is registered before post-processors such as Shiro's filter, which create the application's beans early. */
-    @Override
-    public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
     }
 
     @Override

@@ -10,7 +10,7 @@ import io.nemcon.services.JoinedCalls;
 import io.nemcon.services.feign.PropagatingFeign;
 import io.nemcon.services.grpc.PropagatingGrpcCalls;
 import io.nemcon.spring.boot.NemconAutoConfiguration;
-import io.nemcon.spring.boot.failure.UnsafeBeanAnalyzer;
+import io.nemcon.spring.boot.failure.RefusalAnalyzer;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServlet;
@@ -112,7 +112,7 @@ class ServicesAutoConfigurationTest {
                 .withPropertyValues("nemcon.services.join=supported")
                 .withUserConfiguration(OwnManagerWithJpa.class)
                 .run(context -> {
-                    FailureAnalysis analysis = new UnsafeBeanAnalyzer().analyze(context.getStartupFailure());
+                    FailureAnalysis analysis = new RefusalAnalyzer().analyze(context.getStartupFailure());
                     assertThat(analysis.getDescription()).contains("'ownManager'", "does not flush JPA");
                     assertThat(analysis.getAction()).contains("Remove the bean 'ownManager'");
                 });
