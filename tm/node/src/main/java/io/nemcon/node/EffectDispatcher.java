@@ -18,38 +18,20 @@ import org.slf4j.event.Level;
  * Carries out the effects of applied entries: leases, notifications for the processes concerned, log messages for
  * operators. Apply thread only.
  */
-final class EffectDispatcher {
+record EffectDispatcher(
+        Host host,
+        LeaderDuties duties,
+        JoinedCommits joinedCommits,
+        PhaseTwoWaits phaseTwo,
+        Attachments attachments,
+        DeferrableCommands timeout,
+        RoutineLog routine) {
 
     private static final Logger LOG = LoggerFactory.getLogger(EffectDispatcher.class);
 
     private static final String HOW_TO_RESOLVE_EMBEDDED = ". nemcon.incidents().open() says what to do, and so does"
             + " /actuator/nemconincidents in Spring Boot; see"
             + " docs/operations/incidents.md#with-an-embedded-ledger";
-
-    private final RoutineLog routine;
-    private final Host host;
-    private final LeaderDuties duties;
-    private final JoinedCommits joinedCommits;
-    private final PhaseTwoWaits phaseTwo;
-    private final Attachments attachments;
-    private final DeferrableCommands timeout;
-
-    EffectDispatcher(
-            Host host,
-            LeaderDuties duties,
-            JoinedCommits joinedCommits,
-            PhaseTwoWaits phaseTwo,
-            Attachments attachments,
-            DeferrableCommands timeout,
-            RoutineLog routine) {
-        this.routine = routine;
-        this.host = host;
-        this.duties = duties;
-        this.joinedCommits = joinedCommits;
-        this.phaseTwo = phaseTwo;
-        this.attachments = attachments;
-        this.timeout = timeout;
-    }
 
     /**
      * Carries out the effects of one entry. Sends lock grants first: their callers are blocked. Effects on the same

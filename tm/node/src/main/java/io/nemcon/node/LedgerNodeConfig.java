@@ -51,28 +51,23 @@ public record LedgerNodeConfig(
 
     /** Defaults for a node of a group. */
     public static LedgerNodeConfig forGroup() {
-        return new LedgerNodeConfig(
-                false,
-                Duration.ofSeconds(1),
-                Duration.ofDays(7),
-                Duration.ofMinutes(5),
-                100_000,
-                1_024,
-                4,
-                Duration.ofMillis(5),
-                LedgerVersions.OURS);
+        return defaults(false, Duration.ofMinutes(5), 4);
     }
 
     /** Defaults for a ledger inside an application's process. */
     public static LedgerNodeConfig embedded() {
+        return defaults(true, Duration.ofHours(1), 2);
+    }
+
+    private static LedgerNodeConfig defaults(boolean embedded, Duration hashInterval, int entriesInFlightMax) {
         return new LedgerNodeConfig(
-                true,
+                embedded,
                 Duration.ofSeconds(1),
                 Duration.ofDays(7),
-                Duration.ofHours(1),
+                hashInterval,
                 100_000,
                 1_024,
-                2,
+                entriesInFlightMax,
                 Duration.ofMillis(5),
                 LedgerVersions.OURS);
     }

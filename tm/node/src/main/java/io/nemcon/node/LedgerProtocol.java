@@ -213,14 +213,7 @@ public final class LedgerProtocol {
     }
 
     public static Gtrid decodeGtrid(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            Gtrid gtrid = Gtrid.readFrom(in);
-            in.requireEnd("a gtrid");
-            return gtrid;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("the transaction id is invalid: " + badValue.getMessage());
-        }
+        return ByteReader.decode(bytes, "a gtrid", "the transaction id is invalid", Gtrid::readFrom);
     }
 
     /** Content of a {@link #COMMIT_JOINED} request: see {@link GroupChannel#commitJoined}. */
@@ -255,15 +248,11 @@ public final class LedgerProtocol {
     }
 
     public static VotesWanted decodeVotesWanted(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            VotesWanted wanted = new VotesWanted(new SessionId(in.readVar()), QueryCodec.readGtrids(in));
-            in.requireEnd("a list of gtrids");
-            return wanted;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(
-                    "a request for votes contains an invalid value: " + badValue.getMessage());
-        }
+        return ByteReader.decode(
+                bytes,
+                "a list of gtrids",
+                "a request for votes contains an invalid value",
+                in -> new VotesWanted(new SessionId(in.readVar()), QueryCodec.readGtrids(in)));
     }
 
     /** Content of {@link #CALLS_WANTED}: a session, and the epoch of the leader that wants its report. */
@@ -324,15 +313,8 @@ public final class LedgerProtocol {
     }
 
     public static List<Gtrid> decodeGtrids(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            List<Gtrid> gtrids = QueryCodec.readGtrids(in);
-            in.requireEnd("a list of gtrids");
-            return gtrids;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(
-                    "a list of transaction ids contains an invalid one: " + badValue.getMessage());
-        }
+        return ByteReader.decode(
+                bytes, "a list of gtrids", "a list of transaction ids contains an invalid one", QueryCodec::readGtrids);
     }
 
     public static byte[] encodeResource(ResourceName resource) {
@@ -340,14 +322,8 @@ public final class LedgerProtocol {
     }
 
     public static ResourceName decodeResource(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            ResourceName resource = new ResourceName(in.readString());
-            in.requireEnd("a resource name");
-            return resource;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("the resource name is invalid: " + badValue.getMessage());
-        }
+        return ByteReader.decode(
+                bytes, "a resource name", "the resource name is invalid", in -> new ResourceName(in.readString()));
     }
 
     public static byte[] encodeResources(List<ResourceName> resources) {
@@ -358,16 +334,11 @@ public final class LedgerProtocol {
     }
 
     public static List<ResourceName> decodeResources(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<ResourceName> resources;
-        try {
-            resources = in.readList(RESOURCES_MAX, from -> new ResourceName(from.readString()));
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(
-                    "a list of resource names contains an invalid one: " + badValue.getMessage());
-        }
-        in.requireEnd("a list of resources");
-        return resources;
+        return ByteReader.decode(
+                bytes,
+                "a list of resources",
+                "a list of resource names contains an invalid one",
+                in -> in.readList(RESOURCES_MAX, from -> new ResourceName(from.readString())));
     }
 
     public static byte[] encodeVoters(List<String> addresses) {

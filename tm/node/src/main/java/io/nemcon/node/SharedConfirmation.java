@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Confirms for many heartbeats at once that this node leads. Each confirmation is a question to the other nodes, and a
@@ -24,9 +23,7 @@ final class SharedConfirmation implements AutoCloseable {
     private final LedgerReads reads;
     private final Asked asked;
 
-    /** Guards the fields below. */
-    private final ReentrantLock lock = new ReentrantLock();
-
+    // The remaining fields are guarded by this object's monitor.
     private List<Waiting> waiting = new ArrayList<>();
     private long askedNs;
     private boolean timed;
@@ -41,30 +38,24 @@ final class SharedConfirmation implements AutoCloseable {
 
     /** Runs the action on the apply thread once the group has confirmed, after this call, that this node leads. */
     void confirm(CompletableFuture<?> answer, Runnable action) {
-        lock.lock();
-        try {
+        synchronized (this) {
             waiting.add(new Waiting(answer, action));
             long leftNs = askedNs + PAUSE_NS - host.nanoTime();
             timed = timed || leftNs > 0 && timer.schedule(this::ask, leftNs);
             if (timed) {
                 return;
             }
-        } finally {
-            lock.unlock();
         }
         ask();
     }
 
     private void ask() {
         List<Waiting> all;
-        lock.lock();
-        try {
+        synchronized (this) {
             all = waiting;
             waiting = new ArrayList<>();
             askedNs = host.nanoTime();
             timed = false;
-        } finally {
-            lock.unlock();
         }
         if (all.isEmpty()) {
             return;

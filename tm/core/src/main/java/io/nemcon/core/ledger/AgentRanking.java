@@ -10,15 +10,7 @@ import java.util.List;
  * of a later rank. The list is sorted by rank unless ranks have changed, which they do when the ledger's version is
  * raised. While it is sorted, a registration does not walk it.
  */
-final class AgentRanking {
-
-    private final Ledger ledger;
-    private final Resources.Resource resource;
-
-    AgentRanking(Ledger ledger, Resources.Resource resource) {
-        this.ledger = ledger;
-        this.resource = resource;
-    }
+record AgentRanking(Ledger ledger, Resources.Resource resource) {
 
     /** Adds the agent, or moves it forward if its rank allows that now. */
     void register(SessionId agent, long number) {

@@ -13,16 +13,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Puts the audit into words, a page at a time. */
-final class AuditQueries {
+record AuditQueries(Ledger ledger) {
 
     /** @param outcome what came of it where it was not refused */
     private record Words(String what, String subject, boolean done, String outcome) {}
-
-    private final Ledger ledger;
-
-    AuditQueries(Ledger ledger) {
-        this.ledger = ledger;
-    }
 
     Answer.Audit page(Query.Audit query) {
         String who = query.who().toLowerCase(Locale.ROOT);

@@ -15,13 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Carries out the commands about the group and its sessions, and passes on a session's requests, each exactly once. */
-final class CommandRunner {
-
-    private final Ledger ledger;
-
-    CommandRunner(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record CommandRunner(Ledger ledger) {
 
     Result run(Command command) {
         return switch (command) {

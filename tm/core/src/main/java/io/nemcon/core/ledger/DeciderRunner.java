@@ -38,22 +38,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not chosen: agents that ask the database themselves, because each would need a login there; an abort by the group
  * that the database has to respect, because its commit would have to ask the group first.
+ *
+ * @param alive the sender, or null if it has ended or was never there
  */
-final class DeciderRunner {
+record DeciderRunner(
+        Ledger ledger, SessionId sender, @Nullable Session alive) {
 
     /** Databases that an incident names, so that its text stays within its limit. */
     private static final int NAMES_MAX = 10;
-
-    private final Ledger ledger;
-    private final SessionId sender;
-    private final @Nullable Session alive;
-
-    /** @param alive the sender, or null if it has ended or was never there */
-    DeciderRunner(Ledger ledger, SessionId sender, @Nullable Session alive) {
-        this.ledger = ledger;
-        this.sender = sender;
-        this.alive = alive;
-    }
 
     Result run(DeciderCommand command) {
         return switch (command) {

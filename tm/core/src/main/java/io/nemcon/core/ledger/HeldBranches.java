@@ -39,13 +39,7 @@ import org.jspecify.annotations.Nullable;
  * To withhold outcomes would stall the recovery of every other database, because the ledger does not know where a
  * finished transaction had its branches.
  */
-final class HeldBranches {
-
-    private final Ledger ledger;
-
-    HeldBranches(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record HeldBranches(Ledger ledger) {
 
     private boolean isInForce() {
         return ledger.version >= LedgerVersions.WITH_HELD_BRANCHES;

@@ -30,13 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the transaction on its session's locks, which would need more permits of a semaphore and would change the leader of
  * an election.
  */
-final class KeptLocks {
-
-    private final Ledger ledger;
-
-    KeptLocks(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record KeptLocks(Ledger ledger) {
 
     /** Called before an aborted transaction loses its locks. */
     void beforeLoss(Gtrid gtrid) {

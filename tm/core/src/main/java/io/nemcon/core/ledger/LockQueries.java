@@ -15,13 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions about locks. */
-final class LockQueries {
-
-    private final Ledger ledger;
-
-    LockQueries(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record LockQueries(Ledger ledger) {
 
     LockAnswer answer(LockQuery query) {
         if (query instanceof LockQuery.Claims claims) {

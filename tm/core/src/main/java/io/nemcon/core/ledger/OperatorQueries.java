@@ -23,13 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Answers operators' queries, a page at a time. */
-final class OperatorQueries {
-
-    private final Ledger ledger;
-
-    OperatorQueries(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record OperatorQueries(Ledger ledger) {
 
     Answer incidents(Query.Incidents query) {
         Collection<IncidentInfo> rest = ledger.incidents.after(query.after(), query.closed());

@@ -38,15 +38,7 @@ import java.util.List;
  * <p>The table's last two rows are for transactions that a database may have committed by its own decision: the
  * databases are being asked, or nobody had a reason to ask them.
  */
-final class OperatorRules {
-
-    private final Ledger ledger;
-    private final Command.FromOperator command;
-
-    OperatorRules(Ledger ledger, Command.FromOperator command) {
-        this.ledger = ledger;
-        this.command = command;
-    }
+record OperatorRules(Ledger ledger, Command.FromOperator command) {
 
     String refusal() {
         return switch (command.body()) {

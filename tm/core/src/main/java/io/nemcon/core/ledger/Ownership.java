@@ -9,13 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about a ledger that a node needs to authorize a request. Only for the ledger's thread. */
-public final class Ownership {
-
-    private final Ledger ledger;
-
-    public Ownership(Ledger ledger) {
-        this.ledger = ledger;
-    }
+public record Ownership(Ledger ledger) {
 
     /** Whether a later entry may still open a session with this id. */
     public boolean isInFuture(SessionId session) {

@@ -35,16 +35,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Silence does not prove that the former primary has ended. So the answers of agents count only after they have learned
  * of the change, and a former primary that turns out to accept writes beside the present one suspends the resource.
  */
-final class PrimaryRules {
+record PrimaryRules(Ledger ledger) {
 
     /** After this time the agents' reports about a candidate are too old, and they are asked again. */
     private static final long REPORTS_AGE_MAX_MS = 10_000;
-
-    private final Ledger ledger;
-
-    PrimaryRules(Ledger ledger) {
-        this.ledger = ledger;
-    }
 
     Result found(Session sender, ServerFound report) {
         Resources.Resource resource = ledger.resources.find(report.resource());

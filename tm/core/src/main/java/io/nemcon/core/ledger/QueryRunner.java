@@ -25,13 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Answers queries from the current state. Lists are cut at {@link AnswerCodec#ROWS_MAX}, the oldest first. */
-final class QueryRunner {
-
-    private final Ledger ledger;
-
-    QueryRunner(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record QueryRunner(Ledger ledger) {
 
     Answer answer(Query query) {
         return switch (query) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Answers questions about resources. */
-final class ResourceRows {
+record ResourceRows(Ledger ledger) {
 
     /** Open work in one resource. */
     private static final class Open {
@@ -26,12 +26,6 @@ final class ResourceRows {
             unfinished++;
             oldestMs = Math.min(oldestMs, sinceMs);
         }
-    }
-
-    private final Ledger ledger;
-
-    ResourceRows(Ledger ledger) {
-        this.ledger = ledger;
     }
 
     Answer page(Query.Resources query) {

@@ -17,19 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two sessions of one transaction exclude each other like any others. Each has its own database connections, so the
  * second one would not see what the first one wrote under the lock, and the lock would not protect what it reads.
+ *
+ * @param claim a new claim of that transaction, neither granted nor queued
  */
-final class SelfWait {
-
-    private final Ledger ledger;
-    private final Gtrid gtrid;
-    private final LedgerClaim claim;
-
-    /** @param claim a new claim of that transaction, neither granted nor queued */
-    SelfWait(Ledger ledger, Gtrid gtrid, LedgerClaim claim) {
-        this.ledger = ledger;
-        this.gtrid = gtrid;
-        this.claim = claim;
-    }
+record SelfWait(Ledger ledger, Gtrid gtrid, LedgerClaim claim) {
 
     /**
      * Returns the answer if the claim must not be made, and otherwise null.

@@ -20,13 +20,7 @@ import org.jspecify.annotations.Nullable;
  * worked in an earlier run owe a report of that session's commits, and applications wait for these reports before they
  * begin new work on the server.
  */
-final class ServerRestarts {
-
-    private final Ledger ledger;
-
-    ServerRestarts(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record ServerRestarts(Ledger ledger) {
 
     /** See {@link DeciderCommand.Admitted}. */
     void admitted(Session session, DeciderCommand.Admitted command) {

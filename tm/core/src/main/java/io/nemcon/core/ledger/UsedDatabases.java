@@ -17,13 +17,7 @@ import java.util.TreeSet;
  * Keeps the names of all databases of a transaction that is unfinished or has an incident, so that an operator sees
  * where to compare the data. No decision depends on them.
  */
-final class UsedDatabases {
-
-    private final Ledger ledger;
-
-    UsedDatabases(Ledger ledger) {
-        this.ledger = ledger;
-    }
+record UsedDatabases(Ledger ledger) {
 
     /** Gives a new incident the databases of its transaction, which may be finished before the incident is closed. */
     void opened(Answer.IncidentInfo incident) {

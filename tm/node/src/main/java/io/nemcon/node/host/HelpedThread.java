@@ -3,7 +3,6 @@ package io.nemcon.node.host;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +25,7 @@ final class HelpedThread implements Host.Workforce {
     private final Host.Timer timer;
     private final NeededTimer looking;
 
-    /** Guards the fields below. */
-    private final ReentrantLock lock = new ReentrantLock();
-
+    // The remaining fields are guarded by this object's monitor.
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private int working;
     private boolean closed;
@@ -50,15 +47,12 @@ final class HelpedThread implements Host.Workforce {
     @Override
     public boolean execute(Runnable task) {
         boolean hasThread;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (closed || working > 0 && waiting.size() >= waitingMax) {
                 return false;
             }
             waiting.add(task);
             hasThread = working == 0 && addThread();
-        } finally {
-            lock.unlock();
         }
         if (!hasThread) {
             looking.wake(); // it waits behind another one, which may block
@@ -87,40 +81,25 @@ final class HelpedThread implements Host.Workforce {
     }
 
     /** The next task. Null if there is none: the calling thread then has to end, and no longer counts as working. */
-    private @Nullable Runnable next() {
-        lock.lock();
-        try {
-            Runnable task = waiting.poll();
-            if (task == null) {
-                working--;
-            } else {
-                taken++;
-            }
-            return task;
-        } finally {
-            lock.unlock();
+    private synchronized @Nullable Runnable next() {
+        Runnable task = waiting.poll();
+        if (task == null) {
+            working--;
+        } else {
+            taken++;
         }
+        return task;
     }
 
-    private boolean anyWaits() {
-        lock.lock();
-        try {
-            return !waiting.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean anyWaits() {
+        return !waiting.isEmpty();
     }
 
-    private void helpIfHeldUp() {
-        lock.lock();
-        try {
-            if (!waiting.isEmpty() && taken == takenBefore) {
-                addThread();
-            }
-            takenBefore = taken;
-        } finally {
-            lock.unlock();
+    private synchronized void helpIfHeldUp() {
+        if (!waiting.isEmpty() && taken == takenBefore) {
+            addThread();
         }
+        takenBefore = taken;
     }
 
     /**
@@ -129,14 +108,11 @@ final class HelpedThread implements Host.Workforce {
      */
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
             for (int left = waiting.size(); left > 0 && working < threadsMax; left--) {
                 addThread();
             }
-        } finally {
-            lock.unlock();
         }
         timer.close();
         threads.close();

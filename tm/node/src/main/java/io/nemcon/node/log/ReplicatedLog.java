@@ -87,6 +87,15 @@ public interface ReplicatedLog extends AutoCloseable {
 
     /** Answer to a read. One of its methods is called, once. */
     interface ReadCallback {
+        /** For a read whose answer nobody waits for. */
+        ReadCallback IGNORED = new ReadCallback() {
+            @Override
+            public void ready() {}
+
+            @Override
+            public void failed(String why) {}
+        };
+
         void ready();
 
         /** No leadership could be confirmed now; asking again may work. */

@@ -2,12 +2,10 @@ package io.nemcon.node.recent;
 
 import io.nemcon.core.codec.ByteReader;
 import io.nemcon.core.codec.ByteWriter;
-import io.nemcon.core.codec.MalformedBytesException;
 import io.nemcon.core.id.SessionId;
 import io.nemcon.core.protocol.Enums;
 import io.nemcon.core.protocol.Outcome;
 import io.nemcon.core.protocol.Reason;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -62,23 +60,21 @@ public record TransactionEvent(
     }
 
     public static List<TransactionEvent> decode(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        List<TransactionEvent> events = new ArrayList<>();
-        try {
-            for (int left = in.readCount(EVENTS_MAX); left > 0; left--) {
-                events.add(new TransactionEvent(
-                        Enums.read(in, What.values()),
-                        in.readLong(),
-                        new SessionId(in.readVar()),
-                        in.readString(),
-                        in.readString(),
-                        Enums.read(in, Outcome.values()),
-                        Enums.read(in, Reason.values())));
-            }
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException("a list of events contains an invalid value: " + badValue.getMessage());
-        }
-        in.requireEnd("a list of events");
-        return events;
+        return ByteReader.decode(
+                bytes,
+                "a list of events",
+                "%s contains an invalid value",
+                in -> in.readList(EVENTS_MAX, TransactionEvent::read));
+    }
+
+    private static TransactionEvent read(ByteReader in) {
+        return new TransactionEvent(
+                Enums.read(in, What.values()),
+                in.readLong(),
+                new SessionId(in.readVar()),
+                in.readString(),
+                in.readString(),
+                Enums.read(in, Outcome.values()),
+                Enums.read(in, Reason.values()));
     }
 }

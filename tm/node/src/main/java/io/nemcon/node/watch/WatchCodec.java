@@ -32,14 +32,7 @@ public final class WatchCodec {
     public record Lost(long watch, String why, boolean refused) {}
 
     private static <T> T read(byte[] bytes, String what, Function<ByteReader, T> reading) {
-        ByteReader in = new ByteReader(bytes);
-        try {
-            T value = reading.apply(in);
-            in.requireEnd(what);
-            return value;
-        } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(what + " contains an invalid value: " + badValue.getMessage());
-        }
+        return ByteReader.decode(bytes, what, "%s contains an invalid value", reading);
     }
 
     public static byte[] encode(Request request) {

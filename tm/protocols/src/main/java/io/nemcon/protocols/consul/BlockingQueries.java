@@ -21,15 +21,7 @@ final class BlockingQueries {
     private final ScheduledExecutorService loop;
     private final Map<String, Set<Query>> byKey = new HashMap<>();
 
-    private static final class Query {
-        private final long index;
-        private final Runnable answer;
-
-        private Query(long index, Runnable answer) {
-            this.index = index;
-            this.answer = answer;
-        }
-    }
+    private record Query(long index, Runnable answer) {}
 
     BlockingQueries(ScheduledExecutorService loop) {
         this.loop = loop;

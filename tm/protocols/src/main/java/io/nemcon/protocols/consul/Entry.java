@@ -51,17 +51,12 @@ record Entry(Listed from, ConsulInstance instance, String datacenter) {
     }
 
     Json health() {
+        List<Json> allChecks =
+                Stream.concat(Stream.of(checkOfNode()), checks().stream()).toList();
         return new Json()
-                .with(
-                        "Node",
-                        node(instance.caller(), datacenter)
-                                .with("CreateIndex", index())
-                                .with("ModifyIndex", index()))
-                .with("Service", service().with("CreateIndex", index()).with("ModifyIndex", index()))
-                .with(
-                        "Checks",
-                        Stream.concat(Stream.of(checkOfNode()), checks().stream())
-                                .toList());
+                .with("Node", withIndexes(node(instance.caller(), datacenter)))
+                .with("Service", withIndexes(service()))
+                .with("Checks", allChecks);
     }
 
     static Json node(String address, String datacenter) {
@@ -90,7 +85,7 @@ record Entry(Listed from, ConsulInstance instance, String datacenter) {
     }
 
     Json catalogService() {
-        return node(instance.caller(), datacenter)
+        return withIndexes(node(instance.caller(), datacenter)
                 .with("Meta", null)
                 .with("NodeMeta", Map.of())
                 .with("ServiceKind", "")
@@ -101,9 +96,7 @@ record Entry(Listed from, ConsulInstance instance, String datacenter) {
                 .with("ServiceWeights", weights())
                 .with("ServiceMeta", instance.meta())
                 .with("ServicePort", instance.port())
-                .with("ServiceEnableTagOverride", false)
-                .with("CreateIndex", index())
-                .with("ModifyIndex", index());
+                .with("ServiceEnableTagOverride", false));
     }
 
     private static Json weights() {
@@ -132,7 +125,7 @@ record Entry(Listed from, ConsulInstance instance, String datacenter) {
     }
 
     private Json check(String id, String name, CheckStatus status, String notes, String output) {
-        return new Json()
+        return withIndexes(new Json()
                 .with("Node", instance.caller())
                 .with("CheckID", id)
                 .with("Name", name)
@@ -143,12 +136,11 @@ record Entry(Listed from, ConsulInstance instance, String datacenter) {
                 .with("ServiceName", instance.service())
                 .with("ServiceTags", instance.tags())
                 .with("Type", "")
-                .with("Definition", Map.of())
-                .with("CreateIndex", index())
-                .with("ModifyIndex", index());
+                .with("Definition", Map.of()));
     }
 
-    private long index() {
-        return from.row().registered().changedIndex();
+    private Json withIndexes(Json object) {
+        long index = from.row().registered().changedIndex();
+        return object.with("CreateIndex", index).with("ModifyIndex", index);
     }
 }

@@ -10,7 +10,6 @@ import io.nemcon.wire.handshake.HttpsCertificate;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -74,13 +73,9 @@ public final class ClientPort {
     }
 
     private void closeUnlessAllowed(SocketChannel channel) {
-        if (!isAllowed(channel.remoteAddress().getAddress(), allowed)) {
+        if (!allowed.admit(channel.remoteAddress().getAddress())) {
             connections.refuse(channel, "its address is not in " + config.name() + ".allow");
         }
-    }
-
-    static boolean isAllowed(InetAddress client, Networks allowed) {
-        return allowed.isEmpty() || client.isLoopbackAddress() || allowed.contain(client);
     }
 
     /** Returns the prefix of the port's keys. */

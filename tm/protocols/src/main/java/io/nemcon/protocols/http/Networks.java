@@ -33,6 +33,11 @@ public final class Networks {
         return networks.isEmpty();
     }
 
+    /** Whether a port that is limited to these networks serves the client. It always serves its own machine. */
+    public boolean admit(InetAddress client) {
+        return isEmpty() || client.isLoopbackAddress() || contain(client);
+    }
+
     public boolean contain(InetAddress address) {
         String text = textOf(address);
         return networks.stream().anyMatch(network -> network.contains(text));

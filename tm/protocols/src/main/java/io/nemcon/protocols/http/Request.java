@@ -6,20 +6,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP request without its headers, as a node can forward it to the leader. Immutable. */
-public final class Request {
-    private final String method;
-    private final String uri;
-    private final String caller;
-    private final String body;
-    private final String credential;
-    private final List<String> path;
-    private final Map<String, List<String>> parameters;
+/**
+ * An HTTP request without its headers, as a node can forward it to the leader. Immutable.
+ *
+ * @param uri the path and the query as they were sent. The query may contain a token, so it must not be logged
+ * @param caller the numeric address of the client
+ * @param credential the name of the credential with which the client has logged in; empty if it has no named one
+ * @param path the decoded segments of the path, without empty ones
+ */
+public record Request(
+        String method,
+        String uri,
+        String caller,
+        String body,
+        String credential,
+        List<String> path,
+        Map<String, List<String>> parameters) {
 
-    /**
-     * @param caller the numeric address of the client
-     * @throws RefusedException if the URI has a malformed escape
-     */
+    /** @throws RefusedException if the URI has a malformed escape */
     public Request(String method, String uri, String caller, String body) {
         this(method, uri, caller, body, "");
     }
@@ -32,47 +36,19 @@ public final class Request {
         if (parts >= HttpLimits.PARAMETERS_MAX) {
             throw RefusedException.limit(Response.BAD_REQUEST, "parametersMax", HttpLimits.PARAMETERS_MAX);
         }
-        this.credential = credential;
-        this.method = method;
-        this.uri = uri;
-        this.caller = caller;
-        this.body = body;
+        Map<String, List<String>> parameters;
+        List<String> path;
         try {
             QueryStringDecoder decoder = new QueryStringDecoder(uri);
-            this.parameters = decoder.parameters();
-            this.path = Stream.of(decoder.rawPath().split("/"))
+            parameters = decoder.parameters();
+            path = Stream.of(decoder.rawPath().split("/"))
                     .filter(segment -> !segment.isEmpty())
                     .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
                     .toList();
         } catch (IllegalArgumentException malformed) { // its message would repeat the URI, which may have a token
             throw RefusedException.badRequest("the URI has a malformed percent escape");
         }
-    }
-
-    public String method() {
-        return method;
-    }
-
-    /** Returns the path and the query as they were sent. The query may contain a token, so it must not be logged. */
-    public String uri() {
-        return uri;
-    }
-
-    public String caller() {
-        return caller;
-    }
-
-    public String body() {
-        return body;
-    }
-
-    /** Returns the decoded segments of the path, without empty ones. */
-    public List<String> path() {
-        return path;
-    }
-
-    public Map<String, List<String>> parameters() {
-        return parameters;
+        this(method, uri, caller, body, credential, path, parameters);
     }
 
     /** Returns the first value of a query parameter; null if it is missing. */
@@ -85,11 +61,6 @@ public final class Request {
         return new Request(method, uri, otherCaller, body, credential);
     }
 
-    /** Returns the name of the credential with which the client has logged in; empty if it has no named one. */
-    public String credential() {
-        return credential;
-    }
-
     public Request withCredential(String name) {
         return name.equals(credential) ? this : new Request(method, uri, caller, body, name);
     }
@@ -99,5 +70,11 @@ public final class Request {
         if (!method.equals(wanted)) {
             throw new RefusedException(Response.METHOD_NOT_ALLOWED, "this path needs the method " + wanted);
         }
+    }
+
+    /** Leaves out the query and the body, which may contain secrets. */
+    @Override
+    public String toString() {
+        return method + " from " + caller;
     }
 }

@@ -19,19 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
 /** Passes the requests of a {@link ClientPort} to its routes, and sends their responses. Used on the event loop. */
-final class RouteDispatcher {
+record RouteDispatcher(OpenConnections connections, Routes routes) {
     /** A larger body is sent in pieces, so that all clients share one copy of it. */
     private static final int PIECE_BYTES = 32 * 1024;
 
     private static final int COMPRESSED_FROM_BYTES = 2 * 1024;
-
-    private final OpenConnections connections;
-    private final Routes routes;
-
-    RouteDispatcher(OpenConnections connections, Routes routes) {
-        this.connections = connections;
-        this.routes = routes;
-    }
 
     /** Keeps no reference to the request, because many clients may wait for minutes. A disconnect cancels the wait. */
     void dispatch(ServerExchange exchange) {

@@ -45,19 +45,13 @@ public final class Registrations {
         CompletableFuture<Boolean> isTaken(InstanceKey key);
 
         /** Whether the ledger has no instance with this key. */
-        default CompletableFuture<Boolean> lacks(InstanceKey key) {
-            return CompletableFuture.completedFuture(false);
-        }
+        CompletableFuture<Boolean> lacks(InstanceKey key);
 
         /** Returns the ledger version that is in force. */
-        default int version() {
-            return LedgerVersions.OURS.newest();
-        }
+        int version();
 
         /** Returns why the group's memory budget has no room for so many more bytes; empty if it has. */
-        default String admitOrRefuse(long bytes) {
-            return "";
-        }
+        String admitOrRefuse(long bytes);
     }
 
     private record Stored(Instance instance, String document) {

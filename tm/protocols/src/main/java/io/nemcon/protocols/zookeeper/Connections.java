@@ -208,11 +208,6 @@ final class Connections implements TreeListener {
 
     private void serveHeldBack() {
         heldBack = false;
-        traffic.warnHourly(
-                "replies",
-                () ->
-                        "requests of ZooKeeper's clients have to wait, because unread replies take half of the limit unsentBytesTotalMax of "
-                                + traffic.limits.unsentBytesTotalMax() + ". If that lasts, " + PortLimits.MORE_HEAP);
         List<Connection> inTurn = new ArrayList<>(byId.values());
         Collections.rotate(inTurn, random.nextInt());
         inTurn.forEach(Connection::closeIfStalled);

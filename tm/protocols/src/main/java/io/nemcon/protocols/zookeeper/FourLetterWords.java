@@ -17,7 +17,12 @@ import java.util.stream.Collectors;
  * Answers the commands by which monitoring asks a ZooKeeper server about itself, in the formats that such tools parse.
  * Used on the tree's thread.
  */
-final class FourLetterWords {
+record FourLetterWords(
+        TreeService tree,
+        Connections connections,
+        Supplier<List<RaftMembers.Member>> members,
+        int port,
+        boolean loginRequired) {
 
     /** The release of ZooKeeper whose protocol the port speaks. Tools expect a version of this form. */
     private static final String VERSION = "3.9.0-nemcon";
@@ -29,25 +34,6 @@ final class FourLetterWords {
 
     /** Ephemeral nodes that {@code dump} lists. */
     private static final int DUMPED_MAX = 10_000;
-
-    private final TreeService tree;
-    private final Connections connections;
-    private final Supplier<List<RaftMembers.Member>> members;
-    private final int port;
-    private final boolean loginRequired;
-
-    FourLetterWords(
-            TreeService tree,
-            Connections connections,
-            Supplier<List<RaftMembers.Member>> members,
-            int port,
-            boolean loginRequired) {
-        this.members = members;
-        this.tree = tree;
-        this.connections = connections;
-        this.port = port;
-        this.loginRequired = loginRequired;
-    }
 
     /** Whether a connection's first four bytes are a command. As a packet's length they would be far too large. */
     static boolean isWord(String bytes) {

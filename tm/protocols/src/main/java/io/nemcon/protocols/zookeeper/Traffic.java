@@ -1,5 +1,6 @@
 package io.nemcon.protocols.zookeeper;
 
+import io.nemcon.protocols.http.Warnings;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +15,6 @@ import org.slf4j.LoggerFactory;
 final class Traffic {
 
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperPort.class);
-    private static final int WARNINGS_PER_MINUTE_MAX = 60;
     private static final int SUBJECTS_PER_HOUR_MAX = 100;
 
     final PortLimits limits;
@@ -27,10 +27,7 @@ final class Traffic {
     final AtomicLong refusals = new AtomicLong();
     final AtomicLong throttled = new AtomicLong();
 
-    /** This and the next field are guarded by this object's monitor. */
-    private long minuteBeganNanos = System.nanoTime();
-
-    private int warnings;
+    private final Warnings warnings = new Warnings(LOG, "refusals of ZooKeeper clients");
 
     /** When each subject was last logged. Guarded by this object's monitor. */
     private final Map<String, Long> loggedNanos = new HashMap<>();
@@ -64,27 +61,12 @@ final class Traffic {
     /** Counts a refusal. The protocol has no room for the reason, so it is logged, but not for each one of a flood. */
     void refused(SocketAddress client, String why) {
         refusals.incrementAndGet();
-        if (mayWarn()) {
-            LOG.warn("the ZooKeeper client at {} is refused or disconnected: {}", client, why);
-        } else {
-            LOG.debug("the ZooKeeper client at {} is refused or disconnected: {}", client, why);
-        }
+        warnings.warn("the ZooKeeper client at " + client + " is refused or disconnected: " + why);
     }
 
     /** Always logs it, so that a flood of refusals cannot hide it. */
     void superuserLoggedIn(SocketAddress client) {
         LOG.warn("the ZooKeeper client at {} has logged in as the superuser, and passes every ACL", client);
-    }
-
-    private synchronized boolean mayWarn() {
-        if (System.nanoTime() - minuteBeganNanos >= TimeUnit.MINUTES.toNanos(1)) {
-            minuteBeganNanos = System.nanoTime();
-            warnings = 0;
-        }
-        if (++warnings == WARNINGS_PER_MINUTE_MAX + 1) {
-            LOG.warn("further refusals of ZooKeeper clients in this minute are logged at the level DEBUG");
-        }
-        return warnings <= WARNINGS_PER_MINUTE_MAX;
     }
 
     static String limit(String name, long value) {

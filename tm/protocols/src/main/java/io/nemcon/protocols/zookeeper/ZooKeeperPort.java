@@ -2,10 +2,10 @@ package io.nemcon.protocols.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nemcon.protocols.http.Networks;
 import io.nemcon.server.TmServer;
 import io.nemcon.server.access.PortRights;
 import io.nemcon.server.config.ZooKeeperConfig;
-import io.nemcon.server.tree.Network;
 import io.nemcon.server.tree.service.TreeService;
 import io.nemcon.wire.WireEndpoint;
 import io.nemcon.wire.WireException;
@@ -24,9 +24,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -44,7 +42,7 @@ public final class ZooKeeperPort implements AutoCloseable {
     private static final String[] TLS_PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     private final WireEndpoint listen;
-    private final List<Network> allowed;
+    private final Networks allowed;
     private final @Nullable SSLContext tls;
     private final TreeService tree;
     private final Traffic traffic;
@@ -68,9 +66,7 @@ public final class ZooKeeperPort implements AutoCloseable {
     ZooKeeperPort(ZooKeeperConfig config, @Nullable SSLContext tls, TmServer node, LongSupplier budgetBytes) {
         this.traffic = new Traffic(new PortLimits(config.limits(), budgetBytes));
         this.listen = requireNonNull(config.listen());
-        this.allowed = config.allow().stream()
-                .map(network -> requireNonNull(Network.parse(network)))
-                .toList();
+        this.allowed = new Networks(config.allow());
         this.tls = tls;
         this.tree = node.tree();
         this.connections = new Connections(
@@ -130,7 +126,7 @@ public final class ZooKeeperPort implements AutoCloseable {
         channel.closeFuture().addListener(closed -> traffic.connections.decrementAndGet());
         if (traffic.connections.incrementAndGet() > traffic.limits.connectionsMax()) {
             socket.refuse(Traffic.limit("zookeeper.maxConnections", traffic.limits.connectionsMax()));
-        } else if (!isAllowed(socket.address().getAddress(), allowed)) {
+        } else if (!allowed.admit(socket.address().getAddress())) {
             socket.refuse("its address is not in zookeeper.allow");
         } else {
             if (tls != null) {
@@ -142,13 +138,6 @@ public final class ZooKeeperPort implements AutoCloseable {
             Connection connection = new Connection(connections, tree, socket, traffic);
             channel.pipeline().addLast(new RequestDecoder(socket, connection, words, tree::executeForClient));
         }
-    }
-
-    static boolean isAllowed(InetAddress client, List<Network> allowed) {
-        String address = Logins.textOf(client);
-        return allowed.isEmpty()
-                || client.isLoopbackAddress()
-                || allowed.stream().anyMatch(network -> network.contains(address));
     }
 
     public int connections() {

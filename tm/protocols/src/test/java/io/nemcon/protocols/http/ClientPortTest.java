@@ -135,9 +135,9 @@ class ClientPortTest {
     void onlyListedNetworksAndThisMachineMayConnect() {
         Networks allowed = new Networks(List.of("10.1.0.0/16"));
 
-        assertThat(ClientPort.isAllowed(Networks.numeric("10.1.2.3"), allowed)).isTrue();
-        assertThat(ClientPort.isAllowed(Networks.numeric("::1"), allowed)).isTrue();
-        assertThat(ClientPort.isAllowed(Networks.numeric("10.2.2.3"), allowed)).isFalse();
+        assertThat(allowed.admit(Networks.numeric("10.1.2.3"))).isTrue();
+        assertThat(allowed.admit(Networks.numeric("::1"))).isTrue();
+        assertThat(allowed.admit(Networks.numeric("10.2.2.3"))).isFalse();
     }
 
     @Test

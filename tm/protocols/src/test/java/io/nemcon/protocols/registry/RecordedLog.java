@@ -4,6 +4,7 @@ import io.nemcon.core.ledger.RegistryCopy;
 import io.nemcon.core.protocol.Command.UpdateForeign;
 import io.nemcon.core.protocol.Health;
 import io.nemcon.core.protocol.InstanceKey;
+import io.nemcon.core.protocol.LedgerVersions;
 import io.nemcon.core.protocol.RegisteredInstance;
 import io.nemcon.core.protocol.Result;
 import java.util.ArrayList;
@@ -39,6 +40,21 @@ public final class RecordedLog implements Registrations.Log {
     @Override
     public CompletableFuture<Boolean> isTaken(InstanceKey key) {
         return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> lacks(InstanceKey key) {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
+    public int version() {
+        return LedgerVersions.OURS.newest();
+    }
+
+    @Override
+    public String admitOrRefuse(long bytes) {
+        return "";
     }
 
     public List<RegistryCopy.Row> rows() {

@@ -42,6 +42,11 @@ class RegistrationsTest {
                 }
 
                 @Override
+                public CompletableFuture<Boolean> lacks(InstanceKey key) {
+                    return CompletableFuture.completedFuture(false);
+                }
+
+                @Override
                 public int version() {
                     return version;
                 }

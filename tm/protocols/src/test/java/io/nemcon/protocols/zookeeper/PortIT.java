@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nemcon.protocols.http.Networks;
 import io.nemcon.server.config.ZooKeeperConfig;
-import io.nemcon.server.tree.Network;
 import io.nemcon.server.tree.TreeLimits;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -171,10 +171,10 @@ class PortIT {
 
     @Test
     void onlyListedNetworksAndThisMachineMayConnect() throws Exception {
-        List<Network> allowed = List.of(Network.parse("10.1.0.0/16"), Network.parse("fd00::/8"));
+        Networks allowed = new Networks(List.of("10.1.0.0/16", "fd00::/8"));
 
         assertThat(List.of("10.1.2.3", "10.2.0.1", "fd12::1", "fe80::1", "127.0.0.1"))
-                .filteredOn(address -> ZooKeeperPort.isAllowed(literal(address), allowed))
+                .filteredOn(address -> allowed.admit(literal(address)))
                 .containsExactly("10.1.2.3", "fd12::1", "127.0.0.1");
     }
 

@@ -30,17 +30,7 @@ import java.util.stream.Collectors;
  * ever and its branches would stay prepared. That part is removed instead, and the agents of the resource find those
  * branches in their next scan.
  */
-final class ApplicationRules {
-
-    private final Permissions may;
-    private final LedgerFacts facts;
-    private final SessionId sender;
-
-    private ApplicationRules(Permissions may, LedgerFacts facts, SessionId sender) {
-        this.may = may;
-        this.facts = facts;
-        this.sender = sender;
-    }
+record ApplicationRules(Permissions may, LedgerFacts facts, SessionId sender) {
 
     /** Checks a command other than {@link Command.OpenSession}. */
     static Command check(Command command, Permissions may, LedgerFacts facts) {

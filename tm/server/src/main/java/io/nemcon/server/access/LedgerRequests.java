@@ -49,44 +49,34 @@ record LedgerRequests(Credential credential, Permissions may, LedgerFacts facts)
             case LedgerProtocol.READ -> check(ReadCodec.decode(payload).query());
             case LedgerProtocol.COMMIT_JOINED ->
                 check(LedgerProtocol.decodeCommitJoined(payload).decide());
-            case LedgerProtocol.REQUEST_VOTES -> {
-                if (isApplication()) {
-                    LedgerProtocol.decodeGtrids(payload).forEach(gtrid -> may.requireSession(gtrid.session()));
-                }
-            }
-            case LedgerProtocol.CALLS -> {
-                if (isApplication()) {
-                    ApplicationRules.check(CallCodec.decodeRequest(payload), may);
-                }
-            }
-            case LedgerProtocol.VOTE -> {
-                if (isApplication()) {
-                    ApplicationRules.check(JoinedVote.fromBytes(payload), may);
-                }
-            }
-            case LedgerProtocol.AWAIT_PHASE_TWO -> {
-                if (isApplication()) {
-                    may.requireSession(PhaseTwo.Wait.fromBytes(payload).gtrid().session());
-                }
-            }
-            case LedgerProtocol.ACKNOWLEDGE -> {
-                if (isApplication()) {
-                    may.requireSession(
-                            PhaseTwo.Acknowledgement.fromBytes(payload).session());
-                }
-            }
             case LedgerProtocol.REPORT ->
                 may.requireResource(AgentReport.fromBytes(payload).resource());
             case LedgerProtocol.REPORT_OUTBOX ->
                 may.requireResource(OutboxProblem.fromBytes(payload).resource());
-            case LedgerProtocol.REPORT_WAITS -> {
+            default -> {
                 if (isApplication()) {
-                    may.requireSession(WaitCodec.decodeReport(payload).session());
+                    requireOwnSessions(call.method(), payload);
                 }
             }
-            default -> {} // the role is enough; the node itself checks whose session a heartbeat is for
         }
         return call;
+    }
+
+    /** Checks the requests in which an application may speak only for its own sessions. */
+    private void requireOwnSessions(int method, byte[] payload) {
+        switch (method) {
+            case LedgerProtocol.REQUEST_VOTES ->
+                LedgerProtocol.decodeGtrids(payload).forEach(gtrid -> may.requireSession(gtrid.session()));
+            case LedgerProtocol.CALLS -> ApplicationRules.check(CallCodec.decodeRequest(payload), may);
+            case LedgerProtocol.VOTE -> ApplicationRules.check(JoinedVote.fromBytes(payload), may);
+            case LedgerProtocol.AWAIT_PHASE_TWO ->
+                may.requireSession(PhaseTwo.Wait.fromBytes(payload).gtrid().session());
+            case LedgerProtocol.ACKNOWLEDGE ->
+                may.requireSession(PhaseTwo.Acknowledgement.fromBytes(payload).session());
+            case LedgerProtocol.REPORT_WAITS ->
+                may.requireSession(WaitCodec.decodeReport(payload).session());
+            default -> {} // the role is enough; the node itself checks whose session a heartbeat is for
+        }
     }
 
     private boolean isApplication() {

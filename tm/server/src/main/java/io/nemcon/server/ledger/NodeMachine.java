@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -33,9 +32,11 @@ public final class NodeMachine implements AutoCloseable {
     private final Path folder;
     private final long startedNs;
     private final Host.Workforce thread;
-    private final ReentrantLock lock = new ReentrantLock();
+
+    // These two are guarded by this object's monitor.
     private CompletableFuture<Disk> look = CompletableFuture.completedFuture(new Disk(0, 0, 0));
     private long lookedNs;
+
     private volatile Disk seen = new Disk(0, 0, 0);
     private volatile String http = "";
     private volatile Supplier<Set<NodeStatus.Fault>> faults = Set::of;
@@ -84,15 +85,12 @@ public final class NodeMachine implements AutoCloseable {
 
     private CompletableFuture<Disk> disk() {
         CompletableFuture<Disk> mine = new CompletableFuture<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             if (!look.isDone()) {
                 return host.nanoTime() - lookedNs > TIMEOUT_NS ? CompletableFuture.completedFuture(seen) : look;
             }
             look = mine;
             lookedNs = host.nanoTime();
-        } finally {
-            lock.unlock();
         }
         if (!thread.execute(() -> lookNow(mine))) {
             mine.complete(seen);

@@ -31,7 +31,7 @@ final class MeasuredService implements WireService {
 
     @Override
     public void handle(WireCall call) {
-        service.handle(metrics.isOn() ? new MeasuredCall(call, host.nanoTime()) : call);
+        service.handle(metrics.isOn() ? new MeasuredCall(call, this, host.nanoTime()) : call);
     }
 
     @Override
@@ -44,34 +44,21 @@ final class MeasuredService implements WireService {
         service.peerClosed(peer);
     }
 
-    private final class MeasuredCall implements ForwardingCall {
+    private void answered(MeasuredCall call, String result) {
+        metrics.answered(kinds.of(call.method(), call.payload()), result, host.nanoTime() - call.beganNs());
+    }
 
-        private final WireCall call;
-        private final long beganNs;
-
-        MeasuredCall(WireCall call, long beganNs) {
-            this.call = call;
-            this.beganNs = beganNs;
-        }
-
-        @Override
-        public WireCall call() {
-            return call;
-        }
-
-        private void answered(String result) {
-            metrics.answered(kinds.of(call.method(), call.payload()), result, host.nanoTime() - beganNs);
-        }
+    private record MeasuredCall(WireCall call, MeasuredService service, long beganNs) implements ForwardingCall {
 
         @Override
         public void reply(byte[] payload) {
-            answered(OK);
+            service.answered(this, OK);
             call.reply(payload);
         }
 
         @Override
         public void fail(WireStatus status, String why, String leaderHint) {
-            answered(status.name().toLowerCase(Locale.ROOT));
+            service.answered(this, status.name().toLowerCase(Locale.ROOT));
             call.fail(status, why, leaderHint);
         }
     }

@@ -26,16 +26,10 @@ import org.slf4j.LoggerFactory;
  * <p>Every entry of its log counts, also one that may have reached no majority: a decision that nobody was told does no
  * harm, a missing one does.
  */
-final class BackupFolder {
+record BackupFolder(Path folder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupFolder.class);
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot_\\d+");
-
-    private final Path folder;
-
-    BackupFolder(Path folder) {
-        this.folder = folder;
-    }
 
     /**
      * Returns the state as it was after the last entry of the log.

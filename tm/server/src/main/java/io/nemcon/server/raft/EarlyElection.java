@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * stands for election. Otherwise the leader may well be alive, and an election would only disturb the group. Whatever
  * goes wrong here is left to the election timeout.
  */
-final class EarlyElection implements LeaderWatch {
+record EarlyElection(Engine engine, RaftTransport transport, WireEndpoint self, ScheduledExecutorService background)
+        implements LeaderWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
@@ -41,18 +42,6 @@ final class EarlyElection implements LeaderWatch {
     private static final int TIMES = 5;
 
     private static final long PAUSE_MILLIS = 10;
-
-    private final Engine engine;
-    private final RaftTransport transport;
-    private final WireEndpoint self;
-    private final ScheduledExecutorService background;
-
-    EarlyElection(Engine engine, RaftTransport transport, WireEndpoint self, ScheduledExecutorService background) {
-        this.engine = engine;
-        this.transport = transport;
-        this.self = self;
-        this.background = background;
-    }
 
     enum Next {
         STAND,
@@ -81,9 +70,7 @@ final class EarlyElection implements LeaderWatch {
     }
 
     private void ask(long term, int times) {
-        List<WireEndpoint> voters = engine.members().listPeers().stream()
-                .map(peer -> PeerAddresses.wire(peer.getEndpoint()))
-                .toList();
+        List<WireEndpoint> voters = PeerAddresses.endpoints(engine.members().listPeers());
         if (times == 0 || !voters.contains(self) || !transport.isLeaderLost(term)) {
             return;
         }

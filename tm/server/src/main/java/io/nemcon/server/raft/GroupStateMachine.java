@@ -1,12 +1,13 @@
 package io.nemcon.server.raft;
 
+import static io.nemcon.server.raft.rpc.PeerAddresses.endpoints;
+
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
@@ -214,10 +215,6 @@ final class GroupStateMachine extends StateMachineAdapter {
         List<WireEndpoint> voters = endpoints(configuration.listPeers());
         roster.onMembers(voters, endpoints(configuration.listLearners()));
         apply.submit(() -> standing.onVoters(voters));
-    }
-
-    private static List<WireEndpoint> endpoints(List<PeerId> peers) {
-        return peers.stream().map(PeerId::getEndpoint).map(PeerAddresses::wire).toList();
     }
 
     @Override

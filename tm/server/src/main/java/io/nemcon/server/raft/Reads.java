@@ -64,15 +64,7 @@ final class Reads {
 
     /** Returns a call that nobody waits for, to find out whether JRaft still answers. */
     Read probe() {
-        return new Read(
-                new ReadCallback() {
-                    @Override
-                    public void ready() {}
-
-                    @Override
-                    public void failed(String why) {}
-                },
-                System.nanoTime());
+        return new Read(ReadCallback.IGNORED, System.nanoTime());
     }
 
     /** Fails calls that have waited too long. */

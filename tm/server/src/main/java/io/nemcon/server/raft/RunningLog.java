@@ -1,8 +1,9 @@
 package io.nemcon.server.raft;
 
+import static io.nemcon.server.raft.rpc.PeerAddresses.endpoints;
+
 import com.alipay.sofa.jraft.JRaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.nemcon.node.host.Host;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
@@ -13,7 +14,6 @@ import io.nemcon.server.raft.disk.LogInspection;
 import io.nemcon.server.raft.disk.NodeFiles;
 import io.nemcon.server.raft.disk.Reached;
 import io.nemcon.server.raft.rpc.DaemonThreads;
-import io.nemcon.server.raft.rpc.PeerAddresses;
 import io.nemcon.server.raft.rpc.RaftTransport;
 import io.nemcon.wire.WireEndpoint;
 import java.time.Duration;
@@ -203,12 +203,6 @@ final class RunningLog {
         if (!members.isEmpty()) {
             roster.keep(endpoints(members.listPeers()), endpoints(members.listLearners()));
         }
-    }
-
-    private static List<WireEndpoint> endpoints(List<PeerId> peers) {
-        return peers.stream()
-                .map(peer -> PeerAddresses.wire(peer.getEndpoint()))
-                .toList();
     }
 
     private void askVersions(RaftMembers members) {

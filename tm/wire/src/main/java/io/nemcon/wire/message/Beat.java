@@ -13,11 +13,6 @@ public record Beat() implements Message {
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         // no fields
     }

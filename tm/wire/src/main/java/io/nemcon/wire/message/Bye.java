@@ -18,11 +18,6 @@ public record Bye(String why) implements Message {
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.text(1, why);
     }

@@ -38,11 +38,6 @@ public record Call(long id, int service, int method, long deadlineLeftNs, byte[]
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.number(1, id)
                 .number(2, service)

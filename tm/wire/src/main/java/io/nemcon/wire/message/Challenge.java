@@ -38,11 +38,6 @@ public record Challenge(int version, byte[] nonce, boolean secret, byte[] said) 
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.raw(said);
     }

@@ -51,11 +51,6 @@ public record Hello(
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.raw(said);
     }

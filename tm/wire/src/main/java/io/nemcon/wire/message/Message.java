@@ -33,7 +33,22 @@ public sealed interface Message
     }
 
     /** The number of this kind of message in the protocol. */
-    int number();
+    default int number() {
+        return switch (this) {
+            case Hello _ -> Hello.NUMBER;
+            case Challenge _ -> Challenge.NUMBER;
+            case Proof _ -> Proof.NUMBER;
+            case Welcome _ -> Welcome.NUMBER;
+            case Refusal _ -> Refusal.NUMBER;
+            case Call _ -> Call.NUMBER;
+            case ReplyMessage _ -> ReplyMessage.NUMBER;
+            case Push _ -> Push.NUMBER;
+            case Beat _ -> Beat.NUMBER;
+            case Bye _ -> Bye.NUMBER;
+            case UnknownMessage _ ->
+                throw new IllegalStateException("internal error: an unknown message can't be sent");
+        };
+    }
 
     /** Writes the fields, but of a payload only the key and length. */
     void write(FieldWriter out);

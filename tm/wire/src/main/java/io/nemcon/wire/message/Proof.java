@@ -22,11 +22,6 @@ public record Proof(byte[] proof) implements Message {
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.bytes(1, proof);
     }

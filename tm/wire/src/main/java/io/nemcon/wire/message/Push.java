@@ -21,11 +21,6 @@ public record Push(int service, int method, byte[] payload) implements Message {
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.number(1, service).number(2, method).before(3, payload);
     }

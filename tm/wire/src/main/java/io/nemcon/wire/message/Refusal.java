@@ -23,11 +23,6 @@ public record Refusal(String why, boolean passing) implements Message {
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.text(1, why).flag(2, passing);
     }

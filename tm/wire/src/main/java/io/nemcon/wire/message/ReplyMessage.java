@@ -34,11 +34,6 @@ public record ReplyMessage(long id, int status, String why, String leaderHint, b
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.number(1, id).number(2, status).text(3, why).text(4, leaderHint).before(5, payload);
     }

@@ -9,11 +9,6 @@ public record UnknownMessage() implements Message {
     }
 
     @Override
-    public int number() {
-        throw new IllegalStateException("internal error: an unknown message can't be sent");
-    }
-
-    @Override
     public void write(FieldWriter out) {
         throw new IllegalStateException("internal error: an unknown message can't be sent");
     }

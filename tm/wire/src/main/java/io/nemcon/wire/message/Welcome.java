@@ -45,11 +45,6 @@ public record Welcome(String name, String group, byte[] proof, byte[] said) impl
     }
 
     @Override
-    public int number() {
-        return NUMBER;
-    }
-
-    @Override
     public void write(FieldWriter out) {
         out.raw(said).bytes(PROOF, proof);
     }

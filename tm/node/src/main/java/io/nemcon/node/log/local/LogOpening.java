@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens the folder of a log, step by step: look, lock, recover, settle the tail, begin a term. A log that is refused is
  * left as it was. Apply thread only.
+ *
+ * @param kind whose log it is, see {@link FormatFile}
  */
-final class LogOpening {
+record LogOpening(LogFiles files, String kind, long segmentBytes) {
 
     /**
      * Files that may be in a folder without a log: a crash during the first opening leaves them, or the file system.
@@ -22,21 +24,10 @@ final class LogOpening {
     private static final Set<String> HARMLESS =
             Set.of(FolderLock.FILE, FormatFile.FILE + FileNames.TEMPORARY, "lost+found");
 
-    private final LogFiles files;
-    private final String kind;
-    private final long segmentBytes;
-
     /** Reads back what is in the folder. Writes nothing. */
     @FunctionalInterface
     interface Recovery {
         Recovered recover(FormatFile format) throws IOException, LogException;
-    }
-
-    /** @param kind whose log it is, see {@link FormatFile} */
-    LogOpening(LogFiles files, String kind, long segmentBytes) {
-        this.files = files;
-        this.kind = kind;
-        this.segmentBytes = segmentBytes;
     }
 
     OpenLog open(Recovery recovery) throws LogException {

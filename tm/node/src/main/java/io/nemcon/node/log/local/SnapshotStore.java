@@ -17,20 +17,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A snapshot gets its final name when it is whole and forced. Only then are the files removed that it replaces.
  */
-final class SnapshotStore {
+record SnapshotStore(LogFiles files, long logId) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
     private static final long MAGIC = 0x4E454D434F4E5301L;
     private static final int HEADER_BYTES = 48;
     private static final int CHECKED_FROM = 16;
-
-    private final LogFiles files;
-    private final long logId;
-
-    SnapshotStore(LogFiles files, long logId) {
-        this.files = files;
-        this.logId = logId;
-    }
 
     /** Writes a snapshot. It is durable on return. */
     void write(Snapshot snapshot) throws IOException {

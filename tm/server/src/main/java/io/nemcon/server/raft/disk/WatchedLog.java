@@ -15,40 +15,20 @@ import org.slf4j.LoggerFactory;
 /**
  * A log storage that records where the log ends on disk, shows which write is in progress, and reports each exception
  * before JRaft sees it: JRaft does not stop after a failed read, and may never release the lock that it holds.
+ *
+ * @param appendTimes is told the nanoseconds of each append, on the thread that wrote
  */
-final class WatchedLog implements LogStorage {
+record WatchedLog(
+        LogStorage log,
+        Reached reached,
+        Replacement replacement,
+        LogInspection inspected,
+        Activity writes,
+        LongConsumer appendTimes,
+        Consumer<Throwable> onFailure)
+        implements LogStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedLog.class);
-
-    private final LogStorage log;
-    private final Reached reached;
-    private final Replacement replacement;
-
-    private final LogInspection inspected;
-
-    private final Activity writes;
-
-    /** Is told the nanoseconds of each append, on the thread that wrote. */
-    private final LongConsumer appendTimes;
-
-    private final Consumer<Throwable> onFailure;
-
-    WatchedLog(
-            LogStorage log,
-            Reached reached,
-            Replacement replacement,
-            LogInspection inspected,
-            Activity writes,
-            LongConsumer appendTimes,
-            Consumer<Throwable> onFailure) {
-        this.appendTimes = appendTimes;
-        this.writes = writes;
-        this.onFailure = onFailure;
-        this.log = log;
-        this.reached = reached;
-        this.replacement = replacement;
-        this.inspected = inspected;
-    }
 
     @Override
     public boolean init(LogStorageOptions options) {

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -90,22 +89,18 @@ final class AppendPace {
     /** The calls that are held for one peer. */
     private final class Turn {
 
-        private final ReentrantLock lock = new ReentrantLock();
         private final Queue<AppendCall> held = new ArrayDeque<>();
         private long sentNs = nanoTime.getAsLong() - PAUSE_NS;
         private boolean timed;
         private boolean sending;
 
         void add(AppendCall call, Consumer<AppendCall> line, boolean mayWait) {
-            lock.lock();
-            try {
+            synchronized (this) {
                 held.add(call);
                 long leftNs = sentNs + PAUSE_NS - nanoTime.getAsLong();
                 if (mayWait && leftNs > 0 && held.size() < HELD_MAX && (timed || later(leftNs, line))) {
                     return;
                 }
-            } finally {
-                lock.unlock();
             }
             sendAll(line);
         }
@@ -122,9 +117,9 @@ final class AppendPace {
         }
 
         private void onTime(Consumer<AppendCall> line) {
-            lock.lock();
-            timed = false;
-            lock.unlock();
+            synchronized (this) {
+                timed = false;
+            }
             sendAll(line);
         }
 
@@ -147,22 +142,17 @@ final class AppendPace {
         }
 
         /** Takes the held calls; empty if another thread is sending, or if nothing is left. */
-        private List<AppendCall> take(boolean first) {
-            lock.lock();
-            try {
-                if (first && sending) {
-                    return List.of();
-                }
-                List<AppendCall> taken = List.copyOf(held);
-                held.clear();
-                sending = !taken.isEmpty();
-                if (sending) {
-                    sentNs = nanoTime.getAsLong();
-                }
-                return taken;
-            } finally {
-                lock.unlock();
+        private synchronized List<AppendCall> take(boolean first) {
+            if (first && sending) {
+                return List.of();
             }
+            List<AppendCall> taken = List.copyOf(held);
+            held.clear();
+            sending = !taken.isEmpty();
+            if (sending) {
+                sentNs = nanoTime.getAsLong();
+            }
+            return taken;
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.nemcon.server.raft.rpc;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.nemcon.wire.WireEndpoint;
+import java.util.List;
 
 /** Converts a node's address between the types of JRaft and of the wire. */
 public final class PeerAddresses {
@@ -22,5 +24,9 @@ public final class PeerAddresses {
 
     public static WireEndpoint wire(Endpoint address) {
         return new WireEndpoint(address.getIp(), address.getPort());
+    }
+
+    public static List<WireEndpoint> endpoints(List<PeerId> peers) {
+        return peers.stream().map(peer -> wire(peer.getEndpoint())).toList();
     }
 }

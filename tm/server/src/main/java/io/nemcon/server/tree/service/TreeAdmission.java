@@ -19,24 +19,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Keeps the writes that exceed the memory budget out of the leader's log. Thread-safe. */
-final class TreeAdmission {
+/**
+ * Keeps the writes that exceed the memory budget out of the leader's log. Thread-safe.
+ *
+ * @param tree called on the tree's thread
+ */
+record TreeAdmission(TreeThread thread, Supplier<Tree> tree, Supplier<StateBudget> budget) {
 
     private static final String OWNER = LedgerUsage.ownerOf(Source.ZOOKEEPER);
 
     /** For all but the first refusal in a batch, so that the batch hardly grows. */
     private static final String SHORT_REFUSAL = "the memory budget has no room";
-
-    private final TreeThread thread;
-    private final Supplier<Tree> tree;
-    private final Supplier<StateBudget> budget;
-
-    /** @param tree called on the tree's thread */
-    TreeAdmission(TreeThread thread, Supplier<Tree> tree, Supplier<StateBudget> budget) {
-        this.thread = thread;
-        this.tree = tree;
-        this.budget = budget;
-    }
 
     /**
      * Proposes a batch, in which each write that does not fit is replaced with a {@link RefusedWrite}. Fails with a

@@ -36,14 +36,6 @@ final class TreeProposer {
     /** What a batch counts beyond its bytes, which also limits the number of small batches. */
     private static final int BATCH_OVERHEAD_BYTES = 256;
 
-    private static final ReplicatedLog.ReadCallback IGNORED = new ReplicatedLog.ReadCallback() {
-        @Override
-        public void ready() {}
-
-        @Override
-        public void failed(String why) {}
-    };
-
     private record Batch(byte[] commands, Origin origin, long term, CompletableFuture<Void> committed) {
 
         int bytes() {
@@ -157,7 +149,7 @@ final class TreeProposer {
             if (batches.stream().anyMatch(batch -> batch.origin() == Origin.OBSERVER)) {
                 propose(new byte[0], Origin.LEADER, batches.get(0).term());
             } else if (batches.stream().anyMatch(batch -> batch.origin() == Origin.FOLLOWER)) {
-                log.readIndex(IGNORED);
+                log.readIndex(ReplicatedLog.ReadCallback.IGNORED);
             }
         }
 
