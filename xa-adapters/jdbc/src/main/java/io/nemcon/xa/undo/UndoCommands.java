@@ -133,7 +133,7 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
                 asyncPhaseTwo.takeCommitsToPiggyback(session.piggybackedCommitsMax());
         boolean committed = false;
         try {
-            committed = localCommit.send(piggybacked.branches());
+            committed = sendLocalCommit(localCommit, piggybacked.branches());
         } finally {
             asyncPhaseTwo.onPrepareCompleted();
             if (!committed) {
@@ -146,6 +146,11 @@ public final class UndoCommands implements BranchCommands, UndoLogPort, LastReso
         if (committed && !piggybacked.isEmpty()) {
             asyncPhaseTwo.onPiggybackCommitted(piggybacked, isCompletionReportedByAgent());
         }
+    }
+
+    /** The crash tests stop an application here. */
+    private static boolean sendLocalCommit(LocalCommit localCommit, List<BranchId> piggybacked) throws SQLException {
+        return localCommit.send(piggybacked);
     }
 
     private boolean isCompletionReportedByAgent() {
