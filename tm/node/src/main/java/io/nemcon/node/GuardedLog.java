@@ -1,7 +1,7 @@
 package io.nemcon.node;
 
 import io.nemcon.node.host.Host;
-import io.nemcon.node.log.ForwardingLog;
+import io.nemcon.node.internal.ForwardingLog;
 import io.nemcon.node.log.ReplicatedLog;
 
 /** Wraps a log, to keep exceptions of callers' actions off its apply thread. */

@@ -1,6 +1,5 @@
 package io.nemcon.server.forward;
 
-import io.nemcon.wire.ForwardingCall;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireService;
@@ -8,6 +7,7 @@ import io.nemcon.wire.WireStatus;
 import io.nemcon.wire.access.AccessRole;
 import io.nemcon.wire.access.Credential;
 import io.nemcon.wire.server.Credentials;
+import io.nemcon.wire.server.ForwardingCall;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.nemcon.server.ledger;
 
-import io.nemcon.wire.ForwardingCall;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.server.ForwardingCall;
 import java.util.function.Consumer;
 
 /**

@@ -1,11 +1,11 @@
 package io.nemcon.server.metrics;
 
 import io.nemcon.node.host.Host;
-import io.nemcon.wire.ForwardingCall;
 import io.nemcon.wire.WireCall;
 import io.nemcon.wire.WirePeer;
 import io.nemcon.wire.WireService;
 import io.nemcon.wire.WireStatus;
+import io.nemcon.wire.server.ForwardingCall;
 import java.util.Locale;
 
 /** Measures how long the ledger's service takes to answer requests of each kind. */

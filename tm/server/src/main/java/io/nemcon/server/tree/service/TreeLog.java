@@ -2,7 +2,7 @@ package io.nemcon.server.tree.service;
 
 import io.nemcon.core.codec.ByteChunks;
 import io.nemcon.core.protocol.Result;
-import io.nemcon.node.log.ForwardingLog;
+import io.nemcon.node.internal.ForwardingLog;
 import io.nemcon.node.log.LogException;
 import io.nemcon.node.log.LogListener;
 import io.nemcon.node.log.LogState;

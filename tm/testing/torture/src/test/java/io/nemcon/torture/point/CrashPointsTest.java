@@ -123,7 +123,7 @@ class CrashPointsTest {
             Map.entry("io.nemcon.server.ledger.PeerWatches", Set.of("open")),
             Map.entry("io.nemcon.server.ledger.PushedNotifications", Set.of("push")),
             Map.entry("io.nemcon.server.ledger.VoterAnnouncements", Set.of("tell")),
-            Map.entry("io.nemcon.node.log.ForwardingLog", Set.of("propose", "readIndex")),
+            Map.entry("io.nemcon.node.internal.ForwardingLog", Set.of("propose", "readIndex")),
             Map.entry("io.nemcon.server.metrics.MeasuredLog", Set.of("propose")),
             Map.entry("io.nemcon.server.metrics.MeasuredService$MeasuredCall", Set.of("reply")),
             Map.entry("io.nemcon.server.raft.rpc.RaftReceiver", Set.of("greet", "answer")),

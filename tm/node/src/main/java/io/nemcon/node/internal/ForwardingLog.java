@@ -1,5 +1,9 @@
-package io.nemcon.node.log;
+package io.nemcon.node.internal;
 
+import io.nemcon.node.log.LogException;
+import io.nemcon.node.log.LogListener;
+import io.nemcon.node.log.LogState;
+import io.nemcon.node.log.ReplicatedLog;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

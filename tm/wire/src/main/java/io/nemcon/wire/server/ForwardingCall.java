@@ -1,4 +1,8 @@
-package io.nemcon.wire;
+package io.nemcon.wire.server;
+
+import io.nemcon.wire.WireCall;
+import io.nemcon.wire.WirePeer;
+import io.nemcon.wire.WireStatus;
 
 /** Forwards everything to another call. Implementations override what they change. */
 public interface ForwardingCall extends WireCall {
