@@ -1,7 +1,7 @@
 /**
- * Messages that clients and nodes exchange, and that applications do not use.
+ * Messages and helpers that clients and nodes share, and that applications do not use.
  *
- * <p>May import: the core.
+ * <p>May import: the core, and the log's interfaces.
  */
 @NullMarked
 package io.nemcon.node.internal;
