@@ -41,7 +41,13 @@ page.on("request", (request) => {
 const field = (label) => page.locator("input:visible, select:visible").and(page.getByLabel(label)).first();
 
 const does = {
-    open: async ({ url }) => void await page.goto(url),
+    /** The page that is left may have begun to reload itself, because its session has ended. */
+    open: async ({ url }) => void await page.goto(url).catch((failed) => {
+        if (!/interrupted by another navigation|ERR_ABORTED/.test(failed.message)) {
+            throw failed;
+        }
+        return page.goto(url);
+    }),
     /** Has this many more tabs open. They are told that nobody sees them, for a browser that is driven takes all for seen. */
     tabs: async ({ url, number }) => {
         await Promise.all(context.pages().filter((tab) => tab !== page).map((tab) => tab.close()));
