@@ -192,6 +192,8 @@ final class Actions {
         Difference ofUse = transactions.ofUse(database, BY_JPA.contains(action), action == READ);
         if (ofUse != null) {
             return ofUse;
+        } else if (BY_MYBATIS.contains(action) && transactions.isSuspendedInsideOtherManager()) {
+            return Difference.SUSPENDED_SESSION;
         } else if (transactions.isHidden(row, shared)) {
             return Difference.UNCOMMITTED_WORK;
         } else if (action == JPA_OWN_COMMIT && shared != null) {

@@ -66,6 +66,11 @@ enum Difference {
             "With open-in-view, a `NOT_SUPPORTED` method of a joined manager uses JPA inside a method of another manager",
             "The entity manager begins a transaction that ends with the outer method",
             "The whole shared transaction is suspended, so `persist` and `flush` throw"),
+    SUSPENDED_SESSION(
+            Effect.OTHER,
+            "A `NOT_SUPPORTED` method of a joined manager uses MyBatis inside a method of another manager",
+            "Its session, with its cache and executor type, lasts until the outer method ends",
+            "It has a session of its own"),
     TIMEOUT(
             Effect.REFUSED,
             "A method exceeds its timeout, or that of the shared transaction",

@@ -180,6 +180,11 @@ final class Transactions {
         return local(0) == null ? place.key() : local(0).database;
     }
 
+    /** Whether the starter has suspended the shared transaction, while another manager's would go on without it. */
+    boolean isSuspendedInsideOtherManager() {
+        return place.shared() == null && !place.locals().isEmpty();
+    }
+
     /** Returns the difference that using this database here is; null if it is none. */
     Difference ofUse(int database, boolean byJpa, boolean isPlainQuery) {
         Local local = local(database);
