@@ -213,7 +213,7 @@ public final class LedgerProtocol {
     }
 
     public static Gtrid decodeGtrid(byte[] bytes) {
-        return ByteReader.decode(bytes, "a gtrid", "the transaction id is invalid", Gtrid::readFrom);
+        return ByteReader.decode(bytes, "a gtrid", Gtrid::readFrom);
     }
 
     /** Content of a {@link #COMMIT_JOINED} request: see {@link GroupChannel#commitJoined}. */
@@ -251,7 +251,6 @@ public final class LedgerProtocol {
         return ByteReader.decode(
                 bytes,
                 "a list of gtrids",
-                "a request for votes contains an invalid value",
                 in -> new VotesWanted(new SessionId(in.readVar()), QueryCodec.readGtrids(in)));
     }
 
@@ -313,8 +312,7 @@ public final class LedgerProtocol {
     }
 
     public static List<Gtrid> decodeGtrids(byte[] bytes) {
-        return ByteReader.decode(
-                bytes, "a list of gtrids", "a list of transaction ids contains an invalid one", QueryCodec::readGtrids);
+        return ByteReader.decode(bytes, "a list of gtrids", QueryCodec::readGtrids);
     }
 
     public static byte[] encodeResource(ResourceName resource) {
@@ -322,8 +320,7 @@ public final class LedgerProtocol {
     }
 
     public static ResourceName decodeResource(byte[] bytes) {
-        return ByteReader.decode(
-                bytes, "a resource name", "the resource name is invalid", in -> new ResourceName(in.readString()));
+        return ByteReader.decode(bytes, "a resource name", in -> new ResourceName(in.readString()));
     }
 
     public static byte[] encodeResources(List<ResourceName> resources) {
@@ -337,7 +334,6 @@ public final class LedgerProtocol {
         return ByteReader.decode(
                 bytes,
                 "a list of resources",
-                "a list of resource names contains an invalid one",
                 in -> in.readList(RESOURCES_MAX, from -> new ResourceName(from.readString())));
     }
 

@@ -40,18 +40,13 @@ public final class ByteReader {
      * @throws MalformedBytesException if bytes are missing or left over, or a constructor refuses a value
      */
     public static <T> T decode(byte[] bytes, String what, Function<ByteReader, T> message) {
-        return decode(bytes, what, "%s has an invalid value", message);
-    }
-
-    /** @param invalid begins the error for a value that a constructor refuses; {@code %s} stands for the name */
-    public static <T> T decode(byte[] bytes, String what, String invalid, Function<ByteReader, T> message) {
         ByteReader in = new ByteReader(bytes);
         try {
             T decoded = message.apply(in);
             in.requireEnd(what);
             return decoded;
         } catch (IllegalArgumentException badValue) {
-            throw new MalformedBytesException(invalid.replace("%s", what) + ": " + badValue.getMessage());
+            throw new MalformedBytesException(what + " has an invalid value: " + badValue.getMessage());
         }
     }
 

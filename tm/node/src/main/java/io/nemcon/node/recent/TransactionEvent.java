@@ -60,11 +60,7 @@ public record TransactionEvent(
     }
 
     public static List<TransactionEvent> decode(byte[] bytes) {
-        return ByteReader.decode(
-                bytes,
-                "a list of events",
-                "%s contains an invalid value",
-                in -> in.readList(EVENTS_MAX, TransactionEvent::read));
+        return ByteReader.decode(bytes, "a list of events", in -> in.readList(EVENTS_MAX, TransactionEvent::read));
     }
 
     private static TransactionEvent read(ByteReader in) {

@@ -7,7 +7,6 @@ import io.nemcon.core.protocol.Change;
 import io.nemcon.core.protocol.RegistryCodec;
 import io.nemcon.core.protocol.Topics;
 import java.util.List;
-import java.util.function.Function;
 
 /** Encoding of watches on the wire. A client numbers its watches; a number is never used twice on one connection. */
 public final class WatchCodec {
@@ -31,10 +30,6 @@ public final class WatchCodec {
     /** The end of a watch, see {@link WatchListener#lost}. */
     public record Lost(long watch, String why, boolean refused) {}
 
-    private static <T> T read(byte[] bytes, String what, Function<ByteReader, T> reading) {
-        return ByteReader.decode(bytes, what, "%s contains an invalid value", reading);
-    }
-
     public static byte[] encode(Request request) {
         ByteWriter out = new ByteWriter(64).writeVar(request.watch);
         out.writeString(request.topics.text()).writeBoolean(request.topics.isPrefix());
@@ -42,7 +37,7 @@ public final class WatchCodec {
     }
 
     public static Request decodeRequest(byte[] bytes) {
-        return read(
+        return ByteReader.decode(
                 bytes,
                 "a watch request",
                 in -> new Request(in.readVar(), new Topics(in.readString(), in.readBoolean()), readPoint(in)));
@@ -53,7 +48,7 @@ public final class WatchCodec {
     }
 
     public static long decodeNumber(byte[] bytes) {
-        return read(bytes, "the number of a watch", ByteReader::readVar);
+        return ByteReader.decode(bytes, "the number of a watch", ByteReader::readVar);
     }
 
     public static byte[] encode(Told told) {
@@ -67,7 +62,7 @@ public final class WatchCodec {
     }
 
     public static Told decodeTold(byte[] bytes) {
-        return read(bytes, "a watch notification", in -> {
+        return ByteReader.decode(bytes, "a watch notification", in -> {
             long watch = in.readVar();
             long part = in.readVar();
             int flags = in.readByte();
@@ -89,7 +84,8 @@ public final class WatchCodec {
     }
 
     public static Lost decodeLost(byte[] bytes) {
-        return read(bytes, "the end of a watch", in -> new Lost(in.readVar(), in.readString(), in.readBoolean()));
+        return ByteReader.decode(
+                bytes, "the end of a watch", in -> new Lost(in.readVar(), in.readString(), in.readBoolean()));
     }
 
     private static ByteWriter writePoint(ByteWriter out, WatchPoint point) {
