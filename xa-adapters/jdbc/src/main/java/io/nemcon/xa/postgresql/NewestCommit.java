@@ -133,7 +133,16 @@ final class NewestCommit {
             return false;
         }
         String replayed = replayedBy(server);
-        return replayed != null && parse(replayed) >= place.position;
+        return replayed != null && parse(replayed) >= place.position && hasStreamedSinceStart(server);
+    }
+
+    /**
+     * Whether the server's replay was that of a standby. A promoted server that crashes replays its own log as well,
+     * and then reports a position beyond the one that it received.
+     */
+    private static boolean hasStreamedSinceStart(PostgresIdentity.Answers server) throws SQLException {
+        return "t".equals(server.to("select " + PostgresFunctions.mayCall("pg_last_wal_receive_lsn()")))
+                && PostgresFunctions.ifAvailable(server, "select pg_catalog.pg_last_wal_receive_lsn()::text") != null;
     }
 
     /** Returns null if the server has replayed nothing since its start, or this role may not ask. */

@@ -64,6 +64,46 @@ class PostgresPromotionIT {
         }
     }
 
+    /** Recovery from a crash replays the server's own log, which reaches further than what it got as a standby. */
+    @Test
+    void logThatAPromotedStandbyReplaysAfterACrashIsNotTakenAsProofOfCommit(@TempDir Path folder) throws Exception {
+        try (PostgresPair servers = PostgresPair.startPrimary(folder)) {
+            servers.executeOnPrimary("create table item (id int primary key)");
+            servers.startStandby();
+            String received = commitOnPrimary(servers, 1);
+            awaitStandbyReplay(servers, servers.queryPrimary("select pg_current_wal_flush_lsn()"));
+            disconnectStandby(servers);
+            String lost = commitOnPrimary(servers, 2);
+            servers.failOver();
+            TestPostgres.execute(servers.standbyUrl(), "insert into item select generate_series(10, 10000)");
+            consumeTransactionIdsUpTo(servers.standbyUrl(), lost.substring(0, lost.indexOf('/')));
+            assertThat(askAboutStandby(servers, received)).isEqualTo(Testimony.COMMITTED);
+            assertThat(askAboutStandby(servers, lost)).isEqualTo(Testimony.UNKNOWN);
+
+            servers.crashStandby();
+
+            assertThat(servers.queryStandby("select count(*) from item where id = 2"))
+                    .isEqualTo("0");
+            assertThat(askAboutStandby(servers, lost)).isEqualTo(Testimony.UNKNOWN);
+        }
+    }
+
+    /** Returns the transaction's id with its timeline and its position in the log, as a witness has them. */
+    private static String commitOnPrimary(PostgresPair servers, int item) throws Exception {
+        return servers.queryPrimary("insert into item values (" + item + ")"
+                + " returning pg_current_xact_id() || '/1@' || pg_current_wal_insert_lsn()");
+    }
+
+    private Testimony askAboutStandby(PostgresPair servers, String evidence) throws Exception {
+        FakeRegistrar registrar = new FakeRegistrar();
+        try (NemconDataSource orders = NemconDataSource.builder(transactions, registrar, "orders")
+                .url(servers.standbyUrl())
+                .examine(false)
+                .build()) {
+            return registrar.resource(orders.name().value()).ask(null, new Witness(evidence));
+        }
+    }
+
     private void assertOutcomeDependsOnTimeline(String lostTransactionId) throws Exception {
         RecoverableResource agent = agentRegistrar.resource("orders");
         assertThat(agent.ask(null, new Witness(lostTransactionId + "/1"))).isEqualTo(Testimony.UNKNOWN);

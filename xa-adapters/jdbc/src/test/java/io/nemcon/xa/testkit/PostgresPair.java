@@ -132,6 +132,12 @@ public final class PostgresPair implements AutoCloseable {
         queryStandby("select pg_promote()");
     }
 
+    /** Kills the standby, and waits until it has recovered. */
+    public void crashStandby() throws IOException {
+        standby.process().crash();
+        standby.startAgain();
+    }
+
     @Override
     public void close() throws IOException {
         if (standby != null) {
