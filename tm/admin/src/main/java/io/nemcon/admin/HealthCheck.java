@@ -23,13 +23,16 @@ import io.nemcon.node.health.Area;
 import io.nemcon.node.health.OutboxRules;
 import io.nemcon.node.health.Problem;
 import io.nemcon.node.health.Rule;
+import io.nemcon.node.health.Severity;
 import io.nemcon.node.recent.OutboxProblem;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,6 +57,7 @@ public final class HealthCheck {
     private final List<Problem> found = new ArrayList<>();
     private final Map<Area, String> areas = new EnumMap<>(Area.class);
     private final List<String> refusingWork = new ArrayList<>();
+    private final Map<Area, Severity> incidentsIn = new EnumMap<>(Area.class);
 
     /** The applications of unfinished transactions, by the transactions' ids. */
     private final Map<String, String> applications = new HashMap<>();
@@ -119,7 +123,7 @@ public final class HealthCheck {
         found.stream()
                 .filter(problem -> problem.rule() == Rule.UNDO_LOG_DAMAGED)
                 .forEach(problem -> refusingWork.add(problem.database()));
-        return new HealthReport(found, areas, refusingWork);
+        return new HealthReport(found, areas, refusingWork, incidentsIn);
     }
 
     /** The list begins with the oldest, so one page shows whether any is overdue. */
@@ -143,7 +147,17 @@ public final class HealthCheck {
             found.add(IncidentRules.ofSuspension(incident, Advice.meaning(incident)));
             refusingWork.add(incident.resource().value());
         });
+        open.stream().filter(wanted).forEach(this::markAreaOf);
         areas.put(Area.INCIDENTS, open.size() + " open");
+    }
+
+    private void markAreaOf(IncidentInfo incident) {
+        if (incident.suspends() || Advice.tx(incident) != null) {
+            incidentsIn.merge(
+                    incident.suspends() ? Area.DATABASES : Area.TRANSACTIONS,
+                    IncidentRules.ruleOf(incident).severity(),
+                    BinaryOperator.minBy(Comparator.naturalOrder()));
+        }
     }
 
     private List<ResourceView> allDatabases() throws AskFailedException, InterruptedException {

@@ -8,7 +8,6 @@ import io.nemcon.node.health.Rule;
 import io.nemcon.node.health.Severity;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The problems of a group, as {@link JsonText} writes them. */
@@ -37,20 +36,14 @@ public final class HealthJson {
         static GroupHealth of(HealthReport report) {
             List<Problem> all = report.problems();
             return new GroupHealth(
-                    worst(all.stream()),
+                    all.isEmpty() ? null : all.getFirst().severity(),
                     all.size(),
                     all.stream().limit(PROBLEMS_MAX).map(GroupProblem::of).toList(),
                     report.areas().entrySet().stream()
-                            .map(area -> new AreaHealth(
-                                    area.getKey(),
-                                    worst(all.stream().filter(one -> one.rule().area() == area.getKey())),
-                                    area.getValue()))
+                            .map(area ->
+                                    new AreaHealth(area.getKey(), report.severityOf(area.getKey()), area.getValue()))
                             .toList(),
                     report.refusingWork());
-        }
-
-        private static @Nullable Severity worst(Stream<Problem> worstFirst) {
-            return worstFirst.findFirst().map(Problem::severity).orElse(null);
         }
     }
 
@@ -92,7 +85,7 @@ public final class HealthJson {
     public record AreaHealth(
             Area area,
 
-            @Doc("The severity of its worst problem; null if there is none.") @Nullable
+            @Doc("The severity of the worst problem or incident about it; null if there is none.") @Nullable
             Severity severity,
 
             String summary) {}

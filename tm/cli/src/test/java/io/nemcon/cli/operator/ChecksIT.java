@@ -219,6 +219,27 @@ class ChecksIT {
     }
 
     @Test
+    void anAreaIsNotHealthyWhileAnIncidentIsAboutIt() throws Exception {
+        agentReports();
+        Gtrid tx = node.committed(1);
+        node.report(IncidentKind.FOREIGN_BRANCH, "theirs", "prepared");
+        run("status", "--output", "json");
+        assertThat(said).contains(area("TRANSACTIONS", "null"), area("DATABASES", "null"));
+
+        node.report(IncidentKind.LOST_BRANCH, tx + "-cea6b13840ee1f1d00000000", "gone");
+        run("status", "--output", "json");
+        assertThat(said).contains(area("TRANSACTIONS", "\"CRITICAL\""), area("DATABASES", "null"));
+
+        node.report(IncidentKind.RESOURCE_SET_BACK, "", "its log ends earlier");
+        run("status", "--output", "json");
+        assertThat(said).contains(area("DATABASES", "\"CRITICAL\""), area("LOCKS", "null"));
+    }
+
+    private static String area(String name, String severity) {
+        return "{\"area\":\"" + name + "\",\"severity\":" + severity;
+    }
+
+    @Test
     void aDatabaseWhoseUndoLogIsDamagedRefusesWork() throws Exception {
         agentReports(AgentRules.faults(new AgentRules.Observation("", "", 0, 0, -1, -1, "", "", -1, "no trigger"))
                 .toArray(String[]::new));
