@@ -16,6 +16,7 @@ missing=()
 command -v git >/dev/null || missing+=(git)
 command -v curl >/dev/null || missing+=(curl)
 command -v gpg >/dev/null || missing+=(gnupg) # for the signatures of a release
+command -v script >/dev/null || missing+=(bsdutils) # for commands that ask questions in a terminal
 command -v openssl >/dev/null || missing+=(openssl)
 command -v faketime >/dev/null || missing+=(faketime) # for scheduled jobs with wrong clocks
 command -v chromium >/dev/null || missing+=(chromium fonts-dejavu-core) # for the console's test
