@@ -89,8 +89,7 @@ class LostCommitsIT extends EndToEnd {
         assertThatThrownBy(() -> application.orders.getConnection()).hasMessageContaining(SUSPENDED);
         NemconShell operator = NemconShell.json(node);
         String incident = String.valueOf(application.incidents().get(0).incident());
-        operator.expect(
-                0, "incident", "resume", incident, "--only-this-database", seen(operator), "--reason", "accepted");
+        operator.resume(incident, "--only-this-database", "--reason", "accepted");
         eventually().ignoreExceptions().until(application.transfers::transferred);
 
         orders.lives().crash();
@@ -126,14 +125,7 @@ class LostCommitsIT extends EndToEnd {
         List<Answer.IncidentInfo> reported = application.incidents();
         application.stop();
         for (Answer.IncidentInfo loss : reported) {
-            operator.expect(
-                    0,
-                    "incident",
-                    "resume",
-                    String.valueOf(loss.incident()),
-                    seen(operator),
-                    "--reason",
-                    "entered again");
+            operator.resume(String.valueOf(loss.incident()), "--reason", "entered again");
         }
         Application next = new Application(mode);
         next.transfers.transfer(3);
@@ -158,15 +150,7 @@ class LostCommitsIT extends EndToEnd {
         operator.expect(1, "incident", "list");
         suspended.stop();
 
-        operator.expect(
-                0,
-                "incident",
-                "resume",
-                operator.incidents().getFirst(),
-                "--only-this-database",
-                seen(operator),
-                "--reason",
-                "restored");
+        operator.resume(operator.incidents().getFirst(), "--only-this-database", "--reason", "restored");
 
         Application resumed = new Application(embedded.get(), Mode.TWO_PHASE);
         resumed.transfers.transfer(3);
@@ -303,10 +287,6 @@ class LostCommitsIT extends EndToEnd {
         Application application = new Application(mode);
         application.transfers.transfer(3);
         application.stop();
-    }
-
-    private static String seen(NemconShell operator) {
-        return "--seen=" + String.join(",", operator.incidents());
     }
 
     private final class Application {

@@ -178,11 +178,10 @@ final class Run implements AutoCloseable {
 
     /** Resumes all databases that have lost commits, with one command that has these options. */
     void resume(String... options) {
-        List<String> command = new ArrayList<>(List.of("incident", "resume", "--reason", "checked"));
+        List<String> command = new ArrayList<>(List.of("--reason", "checked"));
         incidents().stream().filter(one -> one.group(2).equals(SET_BACK)).forEach(one -> command.add(one.group(1)));
-        incidents().forEach(one -> command.add("--seen=" + one.group(1)));
         command.addAll(List.of(options));
-        NemconShell.json(node).expect(0, command.toArray(String[]::new));
+        NemconShell.json(node).resume(command.toArray(String[]::new));
     }
 
     /** Decides the application's last transaction, as an operator would. */
