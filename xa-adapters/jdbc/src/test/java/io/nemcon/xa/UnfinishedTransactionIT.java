@@ -13,12 +13,14 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without a framework that marks the end of a request, the timeout shows a transaction that was left open. */
 class UnfinishedTransactionIT {
 
     @Test
+    @Tag("release")
     void onlyTheTransactionThatNobodyEndsAfterItsTimeoutIsReported() throws Exception {
         try (Nemcon nemcon = Nemcon.open(NemconConfig.inMemory());
                 NemconDataSource shop = NemconDataSource.builder(nemcon, "shop")

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tukaani.xz.XZInputStream;
@@ -30,6 +31,7 @@ class PostgresBinariesIT {
         "Windows, amd64,   PE 8664",
         "Windows, aarch64, PE 8664" // Windows emulates x86-64.
     })
+    @Tag("release")
     void everyCommonPlatformGetsAServerThatItCanRun(String system, String architecture, String machine)
             throws IOException {
         try (InputStream chosen = DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system, architecture)) {

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Targets that hang or refuse hold up as little as they have to. */
@@ -208,6 +209,7 @@ class TroubledTargetIT {
     }
 
     @Test
+    @Tag("release")
     void aTopicWhoseCallsAllHangTakesFewThreadsAndLetsOthersPass() throws Exception {
         for (int key = 0; key < 600; key++) { // more than one batch
             outbox.send("partner", "key " + key, "hangs");

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ class PostgresRisksIT {
 
     /** The server is asked again only after a minute, so one test covers all modes. */
     @Test
+    @Tag("release")
     void commitsThatAreNoLongerForcedAfterTheStartStopCoordinatedTransactionsUntilTheyAre() throws Exception {
         server.restartWithChangeableFsync();
         Undo.in(url, null, null).installAll();

@@ -6,6 +6,7 @@ import io.nemcon.harness.group.TmGroup;
 import io.nemcon.harness.group.TmNodeProcess;
 import java.nio.file.Path;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class KilledLeadersIT {
     private static final int KILLS_MAX = 20;
 
     @Test
+    @Tag("release")
     void recipesNeverHaveTwoHoldersAndLoseNoEphemeralNodeAndNoEvent(@TempDir Path folder) throws Exception {
         try (TmGroup group = TmGroup.start(folder, Groups.THREE_NODES);
                 Recipes recipes = new Recipes(group)) {

@@ -55,6 +55,7 @@ import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -265,6 +266,7 @@ class MemoryBudgetIT {
     }
 
     @Test
+    @Tag("release")
     void theSmallestVoterSetsTheBudgetAlsoForALeaderThatIsElectedWhileItIsDown() throws Exception {
         start(Groups.THREE_NODES);
         TmNodeProcess small = group.otherThan(group.awaitLeader());

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class RealEurekaIT {
     static class Server {}
 
     @Test
+    @Tag("release")
     void theSameRequestsGetTheSameAnswers(@TempDir Path folder) throws Exception {
         try (Teardown teardown = new Teardown()) {
             String node = FreePorts.address();

@@ -95,6 +95,7 @@ class LongPreparedIT extends EndToEnd {
     }
 
     @Test
+    @Tag("release")
     void aBranchThatItsLivingOwnerLeavesPreparedIsLeftToItAndItsAgeIsTold() throws Exception {
         node(Host.real());
         Puppet shop = shop();

@@ -43,6 +43,7 @@ import javax.sql.XADataSource;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes lose their disks. No second group may take the place of the first one unnoticed. */
@@ -203,6 +204,7 @@ class GroupIdentityIT extends EndToEnd {
     }
 
     @Test
+    @Tag("release")
     void aVoterThatLostItsDiskWithinTheLastElectionTimeoutIsReplaced() throws Exception {
         String longTimeout = "raft.electionTimeout=5s";
         createNodes(3);

@@ -62,6 +62,7 @@ class DataSourcesIT extends Comparison {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("release")
     void anInstanceWhoseOwnPoolIsExhaustedStillRecovers(boolean afterRestart) throws Exception {
         runUnderAuto(run -> {
             Database orders = run.postgres("orders");

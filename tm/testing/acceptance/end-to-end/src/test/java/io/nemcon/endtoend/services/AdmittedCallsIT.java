@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What calls of services cost, and what a change of leader does to them: three nodes, and a database for each service. */
@@ -86,6 +87,7 @@ class AdmittedCallsIT extends EndToEnd {
     }
 
     @Test
+    @Tag("release")
     void aRollingRestartOfTheNodesFailsNoTransaction() throws Exception {
         AtomicBoolean stopped = new AtomicBoolean();
         AtomicInteger committed = new AtomicInteger();

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ class MariaDbRegistrationIT extends MariaDbTest {
     }
 
     @Test
+    @Tag("release")
     void connectToSilentServerTimesOutRegardlessOfUrlTimeouts() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String patient = "jdbc:mariadb://127.0.0.1:" + silent.getLocalPort()
