@@ -119,9 +119,10 @@ class OneDatabaseIT {
                                             "select table_name from information_schema.tables where lower(table_name) like 'nemcon%'"))
                     .isEmpty();
         }
-        // The tests' PostgreSQL does not force its writes to disk.
+        // The tests' PostgreSQL does not force its writes to disk, and a host may stop their machine for seconds.
         assertThat(output.getAll().lines())
                 .filteredOn(line -> line.matches(".* (WARN|ERROR) .*") && !line.contains("durability"))
+                .filteredOn(line -> !line.contains("this node was paused for"))
                 .isEmpty();
     }
 
