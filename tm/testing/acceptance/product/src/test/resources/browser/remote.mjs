@@ -77,9 +77,9 @@ const does = {
             });
         }
     },
-    /** Asks the API with the page's login, and returns the values of a field in the answer, wherever they are. */
-    ask: async ({ method, path, field: name }) => {
-        const answer = await page.request.fetch(new URL(`api/v1/${path}`, page.url()).href, { method });
+    /** Asks the API with the browser's login, and returns the values of a field in the answer, wherever they are. */
+    ask: async ({ method, path, field: name, base = page.url() }) => {
+        const answer = await page.request.fetch(new URL(`api/v1/${path}`, base).href, { method });
         const values = [];
         JSON.parse(await answer.text(), (key, value) => (key === name && values.push(String(value)), value));
         return values;

@@ -148,8 +148,8 @@ final class Browser implements AutoCloseable {
     }
 
     /** Ends the session on the node, without the page's knowledge. */
-    void endSession() throws Exception {
-        order("ask", "method", "DELETE", "path", "session", "field", "");
+    void endSession(String address) throws Exception {
+        order("ask", "method", "DELETE", "path", "session", "field", "", "base", address);
     }
 
     void back() throws Exception {

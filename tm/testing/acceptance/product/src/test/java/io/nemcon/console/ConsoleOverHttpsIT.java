@@ -362,7 +362,7 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
         open("locks/salaries");
         begin("Force release", "it hangs");
 
-        browser.endSession();
+        endSession();
 
         browser.see("Log in");
         assertThat(browser.count("dialog")).isZero();
@@ -383,7 +383,7 @@ class ConsoleOverHttpsIT extends LoggedInConsole {
         open("zookeeper/%2Fvault");
         browser.see("salaries", "digest");
 
-        browser.endSession();
+        endSession();
 
         browser.see("Log in");
         browser.cut("**/zookeeper/**", Browser.Cut.REQUESTS);

@@ -94,10 +94,9 @@ abstract class LoggedInConsole {
     void logInAsOperator() throws Exception {
         ofTest = new Teardown();
         browser.size(1280, 800, "light");
+        // An open console would reload itself when its session ends, and so interrupt the next navigation.
         browser.open("about:blank");
-        open("now");
-        browser.endSession();
-        browser.open("about:blank");
+        endSession();
         open("now");
         logIn("anna");
     }
@@ -119,6 +118,10 @@ abstract class LoggedInConsole {
     @AfterAll
     void stopAll() throws Exception {
         ofClass.close();
+    }
+
+    final void endSession() throws Exception {
+        browser.endSession(address);
     }
 
     final void open(String page) throws Exception {
