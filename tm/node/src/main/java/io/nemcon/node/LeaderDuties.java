@@ -294,9 +294,11 @@ final class LeaderDuties {
         getReady();
         long passedNs = nowNs - lastTickNs;
         if (passedNs > PAUSE_NS) {
-            LOG.warn(
-                    "this node was paused for {}, so it extends all session leases by that time",
-                    Durations.rounded(passedNs / 1_000_000));
+            config.routineLog()
+                    .warn(
+                            LOG,
+                            "this node was paused for {}, so it extends all session leases by that time",
+                            Durations.rounded(passedNs / 1_000_000));
             leases.resumedAfterPause(passedNs, nowNs);
             if (ledger.get().instancesDueMs() < Long.MAX_VALUE) {
                 proposeOwn(new Command.LeaderStarted()); // renewals of instances may be waiting unread too

@@ -119,10 +119,9 @@ class OneDatabaseIT {
                                             "select table_name from information_schema.tables where lower(table_name) like 'nemcon%'"))
                     .isEmpty();
         }
-        // The tests' PostgreSQL does not force its writes to disk, and a host may stop their machine for seconds.
+        // The tests' PostgreSQL does not force its writes to disk.
         assertThat(output.getAll().lines())
                 .filteredOn(line -> line.matches(".* (WARN|ERROR) .*") && !line.contains("durability"))
-                .filteredOn(line -> !line.contains("this node was paused for"))
                 .isEmpty();
     }
 
