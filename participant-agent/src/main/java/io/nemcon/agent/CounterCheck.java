@@ -1,5 +1,6 @@
 package io.nemcon.agent;
 
+import io.nemcon.agent.internal.CountedDatabase;
 import io.nemcon.agent.internal.CounterReader;
 import io.nemcon.agent.internal.CounterRows;
 import io.nemcon.client.AgentPort;
@@ -72,8 +73,12 @@ final class CounterCheck<X extends Exception> {
         return intactWriters;
     }
 
-    /** Describes a step that the database has lost; empty if there is none. */
+    /** Describes a step that the database has lost, or a commit of this process since its last one; empty if there is none. */
     String findLoss() throws X, GroupUnreachableException, InterruptedException {
+        String ownCommit = reader == null ? "" : reader.findLostOwnCommit();
+        if (!ownCommit.isEmpty()) {
+            return ownCommit;
+        }
         long untilNanos = port.host().nanoTime() + REPEAT_TIMEOUT_NANOS;
         Loss loss = reader == null ? null : compare(reader);
         while (reader != null
@@ -108,6 +113,10 @@ final class CounterCheck<X extends Exception> {
     void lossIsKnown() {
         if (own != null) {
             own.lossIsKnown();
+        }
+        CountedDatabase counted = reader == null ? null : reader.countedDatabase();
+        if (counted != null) {
+            counted.forgetCommits();
         }
     }
 

@@ -11,6 +11,11 @@ public interface CounterReader<X extends Exception> {
     @Nullable
     CounterRows readCounters() throws X;
 
+    /** Describes an uncounted commit of {@link #countedDatabase} that the server lacks; empty if there is none. */
+    default String findLostOwnCommit() throws X {
+        return "";
+    }
+
     /** Makes the step again, if the server has all that it stands for. */
     void repeat(RepeatableStep step) throws X;
 

@@ -34,7 +34,7 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
     private final RiskCause unreadable;
     private final RiskCause unwritable;
     private @Nullable CounterTable table;
-    private @Nullable CountedDatabase counted;
+    private @Nullable CounterSteps counted;
     private boolean writable = true;
 
     public AgentsCounters(AdapterSettings settings, AgentsDecisions.Runner runner) {
@@ -45,7 +45,7 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
     }
 
     /** Has the agent count the commits of this data source. Called before the resource is registered. */
-    public void count(CountedDatabase database) {
+    public void count(CounterSteps database) {
         counted = database;
     }
 
@@ -79,6 +79,12 @@ public final class AgentsCounters implements CounterReader<ResourceUnreachableEx
                     + " administrator has to run GRANT SELECT ON " + counters.name() + " TO " + settings.userInWords());
         }
         return rows;
+    }
+
+    @Override
+    public String findLostOwnCommit() throws ResourceUnreachableException {
+        CounterSteps steps = counted;
+        return steps == null ? "" : runner.run(steps.watch::lossOnNewServer).orElse("");
     }
 
     @Override

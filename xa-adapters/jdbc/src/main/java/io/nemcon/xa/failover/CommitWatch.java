@@ -123,6 +123,18 @@ public final class CommitWatch {
                         || lossOfOwnCommit(pooled, server).isEmpty());
     }
 
+    /**
+     * Describes an uncounted commit that is missing on a server which the data source has not admitted yet. The agent asks
+     * over its own connection, because it may reach that server first, and would take a missing decision for a rollback.
+     */
+    Optional<String> lossOnNewServer(Connection connection) throws SQLException {
+        if (markers == null || !markers.areRows() || !commits.hasUncounted()) {
+            return Optional.empty();
+        }
+        String found = PrimaryServer.of(connection);
+        return found.isEmpty() || found.equals(server) ? Optional.empty() : lossOfOwnCommit(connection, found);
+    }
+
     private @Nullable CounterRows read(Connection pooled, String on, @Nullable Long writer) throws SQLException {
         CounterRows rows = table.read(pooled, on, writer);
         endTransaction(pooled);

@@ -41,8 +41,9 @@ public final class CounterSteps implements CountedDatabase {
         void checkAgain();
     }
 
+    final CommitWatch watch;
+
     private final AdapterSettings settings;
-    private final CommitWatch watch;
     private final CounterTable table;
     private final Pool pool;
     private final RiskCause unnoticedRestore;

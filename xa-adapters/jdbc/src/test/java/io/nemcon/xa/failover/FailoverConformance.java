@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -456,6 +457,35 @@ abstract class FailoverConformance {
             assertThat(commitFailure.get()).isInstanceOf(OutcomeUnknownException.class);
             await().atMost(TIMEOUT).until(() -> shop.hasIncident(IncidentKind.RESOURCE_SET_BACK));
             await().during(Duration.ofSeconds(2)).until(() -> shop.countPreparedBranchesInH2() == 1);
+        } finally {
+            skipDivergedCommits();
+        }
+    }
+
+    /**
+     * The agent must not answer "not committed" before the application's own check has run. Here that check cannot run,
+     * because the pool's connections are in use.
+     */
+    @ParameterizedTest
+    @EnumSource
+    void theAgentFindsALossOfUncountedCommitsWhileThePoolIsBusy(Mode mode) throws Exception {
+        createDatabases(Set.of(mode));
+        try (ReplicatedShop shop = openShop(Set.of(mode), proxyAddress())) {
+            shop.transfer(mode, 1);
+            await().atMost(TIMEOUT).until(shop::areAllCounted);
+            awaitReplication(primary, replica);
+            replica.execute("stop replica");
+            primary.execute("stop replica");
+            shop.transfer(mode, 2);
+
+            try (var _ = shop.source(mode).getConnection();
+                    var _ = shop.source(mode).getConnection()) {
+                primary.execute("set global read_only = on");
+                promoteReplica();
+                primaryProxy.cutAll();
+
+                await().atMost(TIMEOUT).until(() -> shop.hasIncident(IncidentKind.RESOURCE_SET_BACK));
+            }
         } finally {
             skipDivergedCommits();
         }
