@@ -741,10 +741,12 @@ class ConsoleIT {
         browser.open(console());
         browser.see("Healthy");
         browser.press("5"); // databases
-        browser.see("orders");
+        browser.see("In each database, one agent finishes", "orders");
         browser.press("j Enter");
         browser.see("Last recovery scan", "Prepared in the whole server", "The last hour", "0 of 60");
-        browser.press("u ?");
+        browser.press("u");
+        browser.see("In each database, one agent finishes"); // A change of page closes any dialog.
+        browser.press("?");
         browser.see("next and previous row");
         assertThat(browser.focused()).isEqualTo("Close");
         browser.press("Tab Shift+Tab");
