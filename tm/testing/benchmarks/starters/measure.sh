@@ -17,7 +17,8 @@ for system in nemcon atomikos narayana; do
     else
         mvn -q -f "$system/pom.xml" dependency:build-classpath -Dmdep.outputFile="$target/$system.path"
     fi
-    javac -parameters -proc:none -nowarn -d "$target/$system" -cp "$(cat "$target/$system.path")" \
+    # Atomikos' starter needs Spring Boot 3.3, which cannot read the class files of Java 25.
+    javac --release 17 -parameters -proc:none -nowarn -d "$target/$system" -cp "$(cat "$target/$system.path")" \
         shop/shop/*.java $(find "$system" -name '*.java')
     cp "$system/application.properties" "$target/$system"
 done
@@ -27,7 +28,11 @@ for system in nemcon atomikos narayana; do
 done
 for run in $(seq "${2:-5}"); do
     for system in nemcon atomikos narayana; do
-        (cd "$target/$system" && java -cp ".:$(cat "$target/$system.path")" shop.ShopApplication > ../said.txt 2>&1) || tail -n 20 "$target/said.txt"
+        if ! (cd "$target/$system" && java -cp ".:$(cat "$target/$system.path")" shop.ShopApplication > ../said.txt 2>&1); then
+            tail -n 20 "$target/said.txt" >&2
+            echo "The application with $system failed. Its output is in $target/said.txt" >&2
+            exit 1
+        fi
         sed -n "s/^start-up/$system: &/p" "$target/said.txt"
     done
 done
