@@ -1,6 +1,8 @@
 package io.nemcon.xa.pool;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.nemcon.xa.spi.Connecting;
+import io.nemcon.xa.spi.ConnectionPool;
 import io.nemcon.xa.spi.DriverCalls.Command;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,7 +32,7 @@ abstract class Loan {
         }
         return switch (pooled.getClass().getName()) {
             case DRUID -> new OfDruid(pooled);
-            case AGROAL -> new OfAgroal(pooled);
+            case AGROAL -> new OfAgroal(pool, pooled);
             default -> new OfOtherPool(pooled);
         };
     }
@@ -111,7 +113,7 @@ abstract class Loan {
 
         @Override
         void evict(Connection physical) {
-            pool.evictConnection(pooled);
+            ConnectionPool.of(pool).evict(pooled);
         }
     }
 
@@ -149,16 +151,25 @@ abstract class Loan {
         /** Otherwise Druid would try to reset the closed connection, and log an error. */
         private void discard() throws SQLException {
             Object holder = Reflection.get(pooled, "getConnectionHolder");
-            Reflection.call(Reflection.get(holder, "getDataSource"), "discardConnection", holder.getClass(), holder);
+            DataSource pool = (DataSource) Reflection.get(holder, "getDataSource");
+            Reflection.call(pool, "discardConnection", holder.getClass(), holder);
             Reflection.call(pooled, "abandond");
+            if ((Integer) Reflection.get(pool, "getWaitThreadCount") > 0) {
+                Connecting.requestReplacement(pool);
+            }
         }
     }
 
-    /** Agroal never takes an aborted connection back, and would lend a closed one again unless it is told. */
+    /**
+     * Agroal never takes an aborted connection back, and would lend a closed one again unless it is told. Only its
+     * optional metrics say whether threads are waiting, so the connection is always replaced.
+     */
     private static final class OfAgroal extends Loan {
+        private final DataSource pool;
         private final Connection pooled;
 
-        OfAgroal(Connection pooled) {
+        OfAgroal(DataSource pool, Connection pooled) {
+            this.pool = pool;
             this.pooled = pooled;
         }
 
@@ -168,7 +179,8 @@ abstract class Loan {
                     () -> Reflection.call(Reflection.get(pooled, "getHandler"), "setFlushOnly"),
                     () -> physical.abort(Runnable::run),
                     physical::close,
-                    pooled::close);
+                    pooled::close,
+                    () -> Connecting.requestReplacement(pool));
         }
     }
 

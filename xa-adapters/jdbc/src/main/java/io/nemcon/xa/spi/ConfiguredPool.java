@@ -77,6 +77,10 @@ record ConfiguredPool(HikariDataSource pool) implements ConnectionPool {
     @Override
     public void evict(Connection borrowed) {
         pool.evictConnection(borrowed);
+        HikariPoolMXBean running = pool.getHikariPoolMXBean();
+        if (pool.getMinimumIdle() == 0 && running != null && running.getThreadsAwaitingConnection() > 0) {
+            Connecting.requestReplacement(pool);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +108,21 @@ public final class Connecting {
         Thread thread = new Thread(connecting, "nemcon-connecting");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /**
+     * Has a pool replace a connection that was evicted, by borrowing one in the background. Unless they are below their
+     * minimum, HikariCP, Druid and Agroal open a connection only for a new request, and not for a thread that has been
+     * waiting since the pool was full.
+     */
+    public static void requestReplacement(DataSource pool) {
+        inBackground(() -> {
+            try {
+                pool.getConnection().close();
+            } catch (SQLException | RuntimeException failed) {
+                LOG.debug("a pool could not replace an evicted connection", failed);
+            }
+        });
     }
 
     static SQLException thrown(@Nullable Throwable cause) {

@@ -14,7 +14,7 @@ import org.apache.commons.dbcp2.BasicDataSource;
 
 /** An application's own pool. Those that cannot recognize a broken connection by its errors validate each one. */
 record Pool(DataSource connections, IntSupplier idle, IntSupplier borrowed, AutoCloseable closer) {
-    private static final int SIZE = 10;
+    static final int SIZE = 10;
     private static final int WAIT_MS = 15_000;
 
     static Pool open(Setup setup, String url) throws SQLException {
