@@ -120,7 +120,8 @@ public final class Connecting {
             try {
                 pool.getConnection().close();
             } catch (SQLException | RuntimeException failed) {
-                LOG.debug("a pool could not replace an evicted connection", failed);
+                LOG.debug(
+                        "a pool could not replace an evicted connection: {}", JdbcPasswords.masked(failed.toString()));
             }
         });
     }
